@@ -5,7 +5,7 @@ package import SystemModel
 
 /// Compares a workload (`amounts`) with every capacity limit that formulas can compute: those of each server, each
 /// worker, each worker after another is lost, and the storage. Each limit, such as `memory.limit`, is reported once,
-/// for the server or worker that is closest to it. Other code, such as `SizedResource`, `UsageTrend` and `WorkloadModel`,
+/// for the server or worker that is closest to it. Other code, such as `SizedResource` and `WorkloadModel`,
 /// selects limits by these names.
 extension CapacityModel {
     package func limits(_ amounts: Demand) -> [LimitUse] { LimitGroup.allCases.flatMap { limits(amounts, $0) } }

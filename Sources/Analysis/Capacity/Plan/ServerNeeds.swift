@@ -19,8 +19,8 @@ package struct ServerNeeds: Sendable {
     ///   - keepsMargin: whether a size rises if it holds the workload, but not the margin.
     package init(_ model: CapacityModel, for amounts: Demand, over today: Sizes, keepsMargin: Bool) {
         let tested = keepsMargin ? amounts.withHeadroom : amounts
-        let advised = Self(model, amounts, tested, today, backlogSeconds: ServerSizes.backlogSeconds)
-        let lean = advised.raised[.backlog] == nil ? nil : Self(model, amounts, tested, today, backlogSeconds: 0)
+        let advised = Self(model, amounts, today, keepsMargin, backlogSeconds: ServerSizes.backlogSeconds)
+        let lean = advised.raised[.backlog] == nil ? nil : Self(model, amounts, today, keepsMargin, backlogSeconds: 0)
         func harm(_ needs: ServerNeeds) -> Int {
             let memory: [SizedResource] = [.memoryRequest, .memoryLimit, .maxMemory]
             let limits = [CapacityModel.LimitGroup.server, .worker].flatMap { needs.resized.limits(tested, $0) }
@@ -29,8 +29,9 @@ package struct ServerNeeds: Sendable {
         if let lean, harm(advised) > harm(lean) { self = lean } else { self = advised }
     }
 
-    /// - Parameter tested: the workload that today's sizes must hold.
-    private init(_ model: CapacityModel, _ amounts: Demand, _ tested: Demand, _ today: Sizes, backlogSeconds: Double) {
+    private init(_ model: CapacityModel, _ amounts: Demand, _ today: Sizes, _ keepsMargin: Bool, backlogSeconds: Double)
+    {
+        let tested = keepsMargin ? amounts.withHeadroom : amounts
         sizes = ServerSizes(model, for: amounts, backlogSeconds: backlogSeconds)
         resized = model.withAtLeast(backlog: sizes.backlog ?? 0, replicaBuffer: sizes.replicaBuffer ?? 0)
         uses = resized.uses(tested)
@@ -44,7 +45,8 @@ package struct ServerNeeds: Sendable {
         add(.memoryLimit, use: peak, wanted: ServerSizes.rounded(sizes.memoryLimit, steps: 16))
         add(.memoryRequest, use: peak, wanted: sizes.memoryRequest)
         let evicts = resized.evictsEnough(uses)
-        add(.maxMemory, use: evicts ? 0 : uses.largest(\.memory.used), wanted: sizes.maxMemory)
+        let used = uses.largest { $0.usedMemory(withHeadroom: keepsMargin ? amounts.headroom : 0) }
+        add(.maxMemory, use: evicts ? 0 : used, wanted: sizes.maxMemory)
         add(.backlog, use: uses.largest(\.memory.streamPerSecond) * backlogSeconds, wanted: sizes.backlog)
         add(.replicaBuffer, use: 0, wanted: sizes.replicaBuffer)
         // The soft limit may be too small although the hard one is not.
@@ -64,20 +66,23 @@ package struct ServerNeeds: Sendable {
         raised = raised.consistent(with: today)
     }
 
-    /// The sizes of servers that are just large enough. A size that is not set today stays unset, and so does one
-    /// that would fall by less than a quarter.
+    /// The sizes of servers whose memory is just large enough. A size that is not set today stays unset, and one that
+    /// would fall by less than a quarter stays too. Volumes can't shrink.
     package func fitted(to today: Sizes) -> Sizes {
         var change = raised
-        for resource: SizedResource in [.memoryLimit, .memoryRequest, .maxMemory, .volume] {
-            guard let current = today[resource], let size = wanted[resource] else { continue }
-            let rounded = ServerSizes.rounded(max(size, Self.smallestLowered), steps: 16)
-            if rounded <= 0.75 * current { change[resource] = rounded }
+        func lower(_ resource: SizedResource, byAtLeast fraction: Double) -> Bool {
+            guard let current = today[resource], let size = wanted[resource] else { return false }
+            // The limit was sized for exactly this `maxmemory`.
+            let isBelowLimit = resource == .maxMemory && today[.memoryLimit] != nil
+            let rounded = isBelowLimit ? size : ServerSizes.rounded(max(size, Self.smallestLowered), steps: 16)
+            guard rounded < (1 - fraction) * current else { return false }
+            change[resource] = rounded
+            return true
         }
+        let isLimitLower = lower(.memoryLimit, byAtLeast: 0.25)
+        if today[.memoryRequest] != today[.memoryLimit] { _ = lower(.memoryRequest, byAtLeast: 0.25) }
         // A server must still refuse writes before it is OOM-killed.
-        if change[.memoryLimit] != nil, let current = today[.maxMemory], let size = wanted[.maxMemory] {
-            change[.maxMemory] = size == current ? nil : size
-        }
-        if let limit = today[.memoryLimit], today[.memoryRequest] == limit { change[.memoryRequest] = nil }
+        if isLimitLower || today[.memoryLimit] == nil { _ = lower(.maxMemory, byAtLeast: isLimitLower ? 0 : 0.25) }
         return change.consistent(with: today)
     }
 

@@ -57,7 +57,8 @@ package struct ServerSizes: Sendable, Equatable {
         let uses = configured.uses(amounts)
         let paddedUses = configured.uses(padded)
         let used = paddedUses.largest(\.memory.used)
-        let neededMaxMemory = Self.rounded(used + paddedUses.largest(\.memory.keyspace.previousTables), steps: 64)
+        let withMargin = paddedUses.largest { $0.usedMemory(withHeadroom: amounts.headroom) }
+        let neededMaxMemory = Self.rounded(withMargin + paddedUses.largest(\.memory.keyspace.previousTables), steps: 64)
         // A cache fills any `maxmemory`, so its own is never raised.
         maxMemory =
             configured.evictsEnough(paddedUses) ? min(neededMaxMemory, model.directives.maxMemory) : neededMaxMemory
@@ -78,6 +79,11 @@ package struct ServerSizes: Sendable, Equatable {
         let step = max(mebibyte, exp2(floor(log2(max(bytes, 1)))) / steps)
         return (max(bytes, 1) / step).rounded(.up) * step
     }
+}
+
+extension ServerUse {
+    /// Measured memory that is not keys does not grow with the workload, so it gets its margin here.
+    func usedMemory(withHeadroom headroom: Double) -> Double { memory.used + memory.observed.counted * headroom }
 }
 
 extension [ServerUse] {

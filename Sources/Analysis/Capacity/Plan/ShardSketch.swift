@@ -9,7 +9,7 @@ package enum ServerExcess: Sendable {
     ///
     /// - Parameters:
     ///   - largest: the most memory for a server, in bytes.
-    ///   - allowsBusyThread: whether only the thread's own limit applies. It does to a hot key, which shards don't divide.
+    ///   - allowsBusyThread: whether only the thread's own limit applies, as for a hot key.
     package init?(of sizes: ServerSizes, largest: Double = SizeBounds.serverMemory, allowsBusyThread: Bool) {
         if sizes.cores > (allowsBusyThread ? 1 : SizeBounds.thread) + 1e-9 {
             self = .thread

@@ -18,10 +18,13 @@ extension Demand {
     package var headroom: Double { purchasing.headroom ?? SizeBounds.headroom }
 
     /// The workload with that margin added.
-    package var withHeadroom: Demand {
-        var padded = scaled(by: 1 + headroom).withoutHeadroom
-        padded.connections.value *= 1 + headroom
-        return padded
+    package var withHeadroom: Demand { withClients(times: 1 + headroom).withoutHeadroom }
+
+    /// A multiple of the keys, the requests and the connections.
+    package func withClients(times factor: Double) -> Demand {
+        var larger = scaled(by: factor)
+        larger.connections.value *= factor
+        return larger
     }
 
     /// The same workload, to be sized without a margin.

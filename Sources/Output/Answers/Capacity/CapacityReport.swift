@@ -92,7 +92,7 @@ struct CapacityReport {
         let slowdown = ServerSizes.slowdown(demand.server)
         guard slowdown > 1 else {
             return
-                "\(margin)The speeds from a live cluster allow for forks and resyncs that take 20 % longer than measured."
+                "\(margin)The speeds from a live cluster allow for forks and resyncs that take 20 % longer."
         }
         return "\(margin)The memory allows for forks and resyncs that take \(percent(slowdown - 1)) longer than at "
             + "\(Digits.shortest(plan.model.speeds.server.snapshotRate / 1e6, 1)) MB/s (demand.server.snapshotRate)."

@@ -70,29 +70,27 @@ struct CureText {
         return Phrase.count(workers, worker) + (sizes.isEmpty ? "" : " of \(Phrase.list(sizes))")
     }
 
-    /// The steps, each in the imperative. Requests and the backlog appear only if nothing else does.
+    /// The steps, each in the imperative. Settings that only follow from another step are left out.
     private var actions: [String] {
         func bytes(_ resource: SizedResource) -> String? { change[resource].map(KubernetesUnits.bytes) }
         let changesWorkers = change[.workers] != nil || changesWorkerSize
+        let namesCluster = change[.shards] != nil || (changesWorkers && change[.memoryLimit] != nil)
         var actions: [String?] = [option.change.evensSlots ? "rebalance the slots" : nil]
-        if change[.shards] != nil || (changesWorkers && change[.memoryLimit] != nil) {
+        if namesCluster {
             actions.append("go to \(cluster)")
         } else {
             actions.append(changesWorkers ? "go to \(workersText)" : nil)
             actions.append(bytes(.memoryLimit).map { "give each pod \($0) of memory" })
         }
-        var settings: [String?] = []
-        // Without a memory limit, the size of the new shards is their maxmemory.
-        if change[.shards] == nil || today.sizes[.memoryLimit] != nil {
-            settings.append(bytes(.maxMemory).map { "maxmemory to \($0)" })
-        }
-        if today.sizes[.memoryLimit] == nil || change[.memoryLimit] == nil {
-            settings.append(bytes(.memoryRequest).map { "the memory request to \($0)" })
-        }
-        settings += [
+        // Without a memory limit, the size of the new shards is their maxmemory, or else their request.
+        let namesMemory = change[.memoryLimit] != nil || (namesCluster && today.sizes[.memoryLimit] == nil)
+        var settings: [String?] = [
+            namesMemory ? nil : bytes(.maxMemory).map { "maxmemory to \($0)" },
+            namesMemory ? nil : bytes(.memoryRequest).map { "the memory request to \($0)" },
             change[.cpuLimit].map { "the CPU limit to \(KubernetesUnits.cores($0))" },
             change[.maxClients].map { "maxclients to \(Phrase.amount($0))" },
-            bytes(.replicaBuffer).map { "the replica buffer to \($0)" }, bytes(.volume).map { "each volume to \($0)" },
+            namesCluster || namesMemory ? nil : bytes(.replicaBuffer).map { "the replica buffer to \($0)" },
+            bytes(.volume).map { "each volume to \($0)" },
         ]
         if (actions + settings).allSatisfy({ $0 == nil }) {
             settings += [

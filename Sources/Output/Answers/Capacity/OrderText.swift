@@ -56,7 +56,7 @@ struct OrderText {
             cure.id = .smaller
             cure.order = "go to \(smaller.cluster)"
             order.smaller = cure
-            let margin = cure.headroomPercent.map { ", with room for \(Phrase.amount($0)) % more workload" } ?? ""
+            let margin = room(of: cure).map { ", with \($0)" } ?? ""
             let when = demand.grows ? " for \(Phrase.months(period))" : ""
             order.summary = sentences([
                 "Nothing to buy: the cluster is much larger than it needs to be.",
@@ -100,12 +100,21 @@ struct OrderText {
 
     private func duration(_ cure: CapacityCure) -> String? {
         guard let months = cure.months else {
-            return cure.headroomPercent.map { "That leaves room for \(Phrase.amount($0)) % more workload." }
+            return room(of: cure).map { "That leaves \($0)." }
         }
+        let subject = purchase.preventsEviction ? "That keeps them" : "The cluster then lasts"
         guard let date = cure.date.flatMap({ CivilDate($0) }) else {
-            return "The cluster then lasts until \(Phrase.months(months)) from today."
+            return "\(subject) until \(Phrase.months(months)) from today."
         }
-        return "The cluster then lasts until \(date.monthAndYear)."
+        return "\(subject) until \(date.monthAndYear)."
+    }
+
+    private func room(of cure: CapacityCure) -> String? {
+        cure.headroomPercent.map { percent in
+            let multiple = Phrase.factor(1 + percent / 100)
+            return percent < 100
+                ? "room for \(Phrase.amount(percent)) % more workload" : "room for \(multiple) times the workload"
+        }
     }
 
     private func cost(_ cure: CapacityCure) -> String? {
@@ -114,14 +123,17 @@ struct OrderText {
     }
 
     private var refusal: String {
-        guard let limit = purchase.obstacles.first else {
+        // A missed latency target follows from any other limit that stays.
+        let cause = purchase.obstacles.first { $0.name != LimitUse.latencyName }
+        guard let limit = cause ?? purchase.obstacles.first else {
             if purchase.readError != nil { return "No option could be checked, because --set can't resize this input." }
             return "No option was found with up to \(Phrase.amount(Double(SizeBounds.shards))) shards."
         }
         let isOfLoad = SizedResource(setting: limit) == .shards || SizedResource(setting: limit) == .workers
         if demand.hotKey > 0, isOfLoad {
             return "Nothing that you can buy helps: \(Phrase.use(demand.hotKey)) of the requests go to one hot key, "
-                + "and one server answers them, however many shards there are. Cache that key in the clients, or split it."
+                + "and one server answers them, however many shards there are. "
+                + "Cache that key in the clients, or split it."
         }
         let remedy: String =
             switch limit.name {
@@ -153,6 +165,11 @@ struct OrderText {
         let change = text.option.change.sizes
         if change.contains(where: { $0.key != .replicaBuffer && $0.value < purchase.today.sizes[$0.key, default: 0] }) {
             details.append("Lower the sizes only after the slots have moved. --patch lowers nothing.")
+        }
+        if change[.replicaBuffer] != nil || change[.backlog] != nil || change[.maxMemory] != nil, cure.id != .settings,
+            purchase.outcome == .needed, change[.shards] != nil || change[.memoryLimit] != nil
+        {
+            details.append("The table of sizes has the settings that go with it.")
         }
         let hasOverhead = demand.observed.servers.contains { server in
             server.clientMemory + server.linkMemory + server.scriptMemory + server.excessMemory > server.usedMemory / 2

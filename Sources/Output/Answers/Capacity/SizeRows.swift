@@ -68,7 +68,8 @@ struct SizeRows {
             default: return purpose
             }
         }
-        if isReached, sizing.followsOption {
+        let isLargerThanNeeded = size.resource == .memoryLimit && size.wanted < 0.75 * size.needed
+        if isReached, sizing.followsOption, !isLargerThanNeeded {
             return needsMoreShards ? "enough with more shards" : "enough after the change"
         }
         switch size.resource {

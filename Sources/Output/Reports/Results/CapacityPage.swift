@@ -61,8 +61,9 @@ struct CapacityPage {
     /// An order that is needed comes before the verdict, which is its reason.
     private var openingLines: [String] {
         guard let order = result.order else { return [result.verdict] }
-        let text = ([order.summary] + order.details).joined(separator: " ")
-        return order.outcome == .needed ? [text, result.verdict] : [result.verdict, text]
+        let details = order.details.joined(separator: " ")
+        let lines = order.outcome == .needed ? [order.summary, result.verdict] : [result.verdict, order.summary]
+        return details.isEmpty ? lines : lines + [details]
     }
 
     private var patchHint: [String] {

@@ -65,7 +65,8 @@ struct LatencyCheck {
             let middle = (passing + failing) / 2
             if use(at: middle) <= 1 { passing = middle } else { failing = middle }
         }
-        return .met(option.ending(at: passing, planned: planned))
+        // A single run may be lucky.
+        return .met(option.ending(at: max(needed, 0.95 * passing), planned: planned))
     }
 }
 

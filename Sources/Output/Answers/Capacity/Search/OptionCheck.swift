@@ -58,10 +58,11 @@ struct OptionCheck {
         zoneCount = model.model.zones.count
         latency = LatencyCheck(plan, shouldStop: shouldStop)
         survivesWorkerLoss = model.model.survivesWorkerLoss
-        // A CPU limit may be the cause of today's latency, and can be raised.
-        if let factor = latency.todaysLimit?.factor, model.site.coreShare >= 1, model.site.coreLimit ?? 2 >= 2 {
-            maxRequests = factor * model.busiestRequests(model.demand)
-        }
+        // Today's bound holds for other shards only if a busy thread sets it, not a CPU limit, forks or the storage.
+        guard let factor = latency.todaysLimit?.factor, model.site.coreShare >= 1, model.site.coreLimit ?? 2 >= 2,
+            let saturating = model.loadSetup(model.demand)?.saturatingFactor, factor > saturating / 2
+        else { return }
+        maxRequests = factor * model.busiestRequests(model.demand)
     }
 
     // MARK: Formulas
@@ -80,7 +81,8 @@ struct OptionCheck {
         var directives = model.directives
         directives.maxMemoryPolicy = "noeviction"
         return CapacityModel(
-            model.model, directives: directives, volumeBytes: model.volumeBytes.map { Int($0) }, demand: model.demand)
+            model.model, directives: directives, volumeBytes: model.volumeBytes.map { Int($0) }, demand: model.demand,
+            isSketch: true)
     }
 
     /// The limits that the servers of these shards exceed whatever their sizes and workers.
@@ -91,7 +93,8 @@ struct OptionCheck {
             if limit.name == LimitUse.threadName { return limit.use > 1 || model.site.coreShare >= 1 }
             return SizedResource(setting: limit) == nil || !limit.use.isFinite
         }
-        if model.site.workers.count == model.site.servers.count {
+        let bytes = model.uses(padded).map { max($0.network.sent, $0.network.received) }.max() ?? 0
+        if limits.isEmpty, bytes > amounts.hardware.workerBandwidth {
             limits += exceeded(in: model, at: padded, [.worker]).filter { SizedResource(setting: $0) == .workers }
         }
         if model.busiestRequests(padded) > maxRequests, let limit = latency.todaysLimit?.limit, counts(limit) {
@@ -133,7 +136,7 @@ struct OptionCheck {
                 continue
             }
             let factor = Bisection.first(in: 1...1e6, within: 1.002) {
-                !exceeded(in: model, at: amounts.scaled(by: $0), groups).isEmpty
+                !exceeded(in: model, at: amounts.withClients(times: $0), groups).isEmpty
             }
             let option = SizeOption(
                 change: change, model: model, isReadBack: isReadBack, months: forecasts.compactMap(\.months).min(),

@@ -16,12 +16,11 @@ struct SizeChange {
 
     /// The words for `--set`.
     func words(for today: CapacityModel) -> [String] {
-        let hardware = SizedResource.allCases.reversed().compactMap { resource in
-            sizes[resource].flatMap(resource.word)
-        }
-        let isCount = { (word: String) in word.hasPrefix("shards=") }
-        return (evensSlots ? ["slots=even"] : []) + hardware.filter(isCount)
-            + hardware.filter { !isCount($0) }.reversed()
+        let resources: [SizedResource] =
+            [.shards, .workers] + SizedResource.ofWorker + [
+                .memoryLimit, .memoryRequest, .cpuLimit, .cpuRequest, .volume,
+            ]
+        return (evensSlots ? ["slots=even"] : []) + resources.compactMap { sizes[$0].flatMap($0.word) }
             + Self.directives(of: sizes, for: today).map { "\($0.name)=\($0.value)" }
     }
 
