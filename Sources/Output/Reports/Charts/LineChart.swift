@@ -64,15 +64,17 @@ struct LineChart {
             + "\(Markup.text("i", rule.text))</span>"
     }
 
-    /// A label is on the side of its rule that has more room. The outermost rules are the tallest, so that their labels
-    /// pass above the others.
+    /// A label is on the side of its rule that has room. Rules whose labels are on their left are the tallest, and on
+    /// each side a label passes above the shorter rules.
     private func vertical(_ rules: [Mark]) -> [String] {
-        func margin(_ rule: Mark) -> Double { min(rule.at, end.x - rule.at) / end.x }
-        return rules.sorted { margin($0) > margin($1) }.enumerated().map { row, rule in
-            let side = rule.at > end.x / 2 ? "right" : "left"
-            let style = "\(side):\(Markup.percent(margin(rule)));top:-\(Self.height(ofRows: row + 1))"
+        let threshold: Double = (rules.contains { $0.at > end.x / 2 } ? 0.4 : 0.5) * end.x
+        let labelledRight: [Mark] = rules.filter { $0.at <= threshold }.sorted { $0.at > $1.at }
+        let labelledLeft: [Mark] = rules.filter { $0.at > threshold }.sorted { $0.at < $1.at }
+        return (labelledRight + labelledLeft).enumerated().map { row, rule in
+            let (side, offset): (String, Double) = rule.at > threshold ? ("right", end.x - rule.at) : ("left", rule.at)
+            let style = "\(side):\(Markup.percent(offset / end.x));top:-\(Self.height(ofRows: row + 1))"
             return "<b class=\"\(rule.tone.rawValue)\" style=\"\(style);border-\(side):2px solid\">"
-                + "\(Markup.escaped(rule.text))</b>"
+                + "\(Markup.text("em", rule.text))</b>"
         }
     }
 

@@ -173,6 +173,7 @@ enum Stylesheet {
         .plot>*{position:absolute}.plot svg{width:100%;height:100%}
         .plot b{bottom:0;padding:0 .4rem;color:var(--tone);font-weight:600;white-space:nowrap}
         .plot b.unknown{color:var(--text)}
+        .plot em{position:relative;z-index:1;font-style:normal;background:var(--panel)}
         .plot polyline{fill:none;stroke:var(--ink);stroke-width:3;vector-effect:non-scaling-stroke}
         .plot polyline:nth-of-type(even){stroke-dasharray:8 4}
         .plot polygon{fill:var(--first);opacity:.13}.plot rect{fill:var(--alert);opacity:.1}
