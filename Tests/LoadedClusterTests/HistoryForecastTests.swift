@@ -48,7 +48,7 @@ struct HistoryForecastTests {
     }
 
     private func answer(_ files: ScratchModel, months: Double = 12, _ settings: String...) throws -> CapacityResult {
-        var request = CapacityRequest(StudyOptions(try ClusterInput([files.path], overrides: settings), runs: 1))
+        var request = CapacityRequest(StudyOptions(try ClusterInput([files.path], overrides: settings), runs: 2))
         request.months = months
         request.isGate = true
         request.simulatesEvents = false

@@ -52,6 +52,9 @@ package struct HistoryOutlook: Sendable {
         forecast.isShort && [demand.keys, demand.reads, demand.writes].allSatisfy { $0.growth == .none }
     }
 
+    /// The growth is known, and no check disagrees. Only such a history may call for a smaller cluster.
+    package var isReliable: Bool { !lacksGrowth && checks.allSatisfy(\.check.agrees) && thread?.agrees != false }
+
     /// The days from the end of the history to the date of the workload.
     package var age: Int { max(0, (demand.asOf ?? forecast.lastDate).days - forecast.lastDate.days) }
 

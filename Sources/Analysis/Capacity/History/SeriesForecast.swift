@@ -122,8 +122,6 @@ package struct ForecastRange: Sendable {
 
     package init() {}
 
-    package var isWidened: Bool { lowPower > 1 || highPower > 1 }
-
     package func factors(afterDays days: Double) -> ClosedRange<Double> {
         let (low, high) = Self.factors(afterDays: max(0, days))
         return pow(low, lowPower)...pow(high, highPower)

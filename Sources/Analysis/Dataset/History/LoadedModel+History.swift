@@ -1,14 +1,14 @@
 import Capacity
 package import ModelFile
 import Settings
-import SystemModel
+package import SystemModel
 
 extension LoadedModel {
     /// The same files, with the workload that their history shows.
     var withHistory: LoadedModel {
         guard let demand, demand.history != nil else { return self }
         let applied = withHistory(demand, recordedOn: model)
-        guard let statement = applied.historyStatement else { return self }
+        guard let statement = applied.historyClause else { return self }
         return replacingDemand(by: applied).statingHistory(statement)
     }
 
@@ -38,18 +38,17 @@ extension Demand {
     /// Whether the amounts have been taken from a history, and not measured again since.
     var isFromHistory: Bool { source(of: "asOf")?.hasPrefix(Environment.Provenance.historyPrefix) == true }
 
-    /// The history's part in the workload, for the assumptions of any answer.
-    fileprivate var historyStatement: String? {
+    /// The history's part in the workload, for the assumptions of any answer; nil without a history.
+    package var historyClause: String? {
         guard let use = historyUse, let forecast = HistoryForecast(self) else { return nil }
-        var clauses = [
-            "the workload is the peak of the 28 days up to \(forecast.lastDate) in \(forecast.history.source)"
-        ]
         let typed = use.typed.sorted().map { "demand.\($0)" }
-        if !typed.isEmpty { clauses.append("typed values win for \(typed.joined(separator: ", "))") }
-        if forecast.isShort { clauses.append("it is too short to show the growth") }
-        if let hours = forecast.quietestHoursText {
-            clauses.append("the quietest hours, for maintenance, are \(hours)")
-        }
-        return clauses.joined(separator: "; ")
+        return "the workload is the history's peak of the 28 days up to \(forecast.lastDate)"
+            + (typed.isEmpty ? "" : ", but typed values win for \(typed.joined(separator: ", "))")
+            + (forecast.isShort ? ", and the history is too short to show its growth" : "")
+    }
+
+    /// A sentence; nil unless a history shows quiet hours.
+    package var quietHoursNote: String? {
+        HistoryForecast(self)?.quietestHoursText.map { "The quietest hours, for maintenance, are \($0)." }
     }
 }

@@ -1,4 +1,5 @@
 import Availability
+import Dataset
 import DiscreteEvent
 import Results
 import Statistics
@@ -119,6 +120,11 @@ struct AvailabilityText {
         let serverAssumptions: [EvidenceGap] = state.isStrict ? [] : state.assumptions.map(evidence.assumption)
         var assumed: [String] = (serverAssumptions + evidence.vouched).map(\.text)
         if let nfs = PlatformAssumptions(state.model).nfsServer { assumed.append(nfs) }
+        if let demand = state.model.workload?.demand, let history = demand.historyClause {
+            let knowsHours = demand.historyUse?.hourlyLoad.isEmpty == false
+            assumed += [history] + (knowsHours ? ["events occur at random hours, with less load in quiet ones"] : [])
+            if let hours = demand.quietHoursNote { notes.append(hours) }
+        }
         let storage: String = state.model.hasSingleNFSServer ? "other storage" : "the storage"
         if !assumed.isEmpty { notes.append("Assumed: \(assumed.joined(separator: "; ")).") }
         return notes + [

@@ -31,7 +31,7 @@ struct HistoryText {
     /// The sentences that the headline does not have.
     var sentences: [String] {
         let all: [String?] =
-            [peaks, growth, lacking, full] + steps + outliers(settingPeak: false) + [gaps, quietHours]
+            [peaks, growth, lacking, full] + steps + outliers(settingPeak: false) + [ignored, quietHours]
         return all.compactMap(\.self) + forecast.history.warnings
     }
 
@@ -120,7 +120,7 @@ struct HistoryText {
         }
     }
 
-    private var gaps: String? {
+    private var ignored: String? {
         guard !demand.ignoredDays.isEmpty else { return nil }
         return "Left out by demand.ignoreDays: \(Phrase.list(demand.ignoredDays.map(\.description)))."
     }

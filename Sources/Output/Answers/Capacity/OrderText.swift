@@ -152,7 +152,7 @@ struct OrderText {
         var details: [String?] = [margin, zone(text, cure)]
         if let left = purchase.monthsLeft, earliestShortage < left {
             details.append(
-                "The date is for the early end of the forecast's range. As expected, today's cluster lasts "
+                "The date is for the early end of the forecast's range. Today's cluster is expected to last "
                     + "\(Phrase.months(left)).")
         }
         if isLate, let left = purchase.monthsLeft, left > 0, left * Self.secondsPerMonth <= cure.seconds + leadTime {

@@ -265,6 +265,9 @@ struct OverviewReport {
         if !state.isStrict { gaps += assumed.map(evidence.assumption) }
         gaps += evidence.vouched
         gaps += PlatformAssumptions(model).all
+        if let history = model.workload?.demand.historyClause {
+            gaps.append(EvidenceGap(id: "history", text: history, command: nil))
+        }
         if model.evidence.hasChosenRoles {
             gaps.append(EvidenceGap(id: "roles", text: "rehearse apply has made the roles safe", command: nil))
         }

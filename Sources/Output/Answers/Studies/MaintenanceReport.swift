@@ -1,4 +1,5 @@
 import Assessment
+import Dataset
 import Kubernetes
 import ModelFile
 package import Planning
@@ -132,8 +133,9 @@ extension MaintenanceResult {
                 return (worst, " during \(article) \(name)")
             }
             let best = plan.flatMap { BestChange($0, downtimeOf: events, reader) }
+            let notes = [loaded.demand?.quietHoursNote].compactMap(\.self) + MaintenanceReport.notes
             let summary = options.summary(
-                loaded, answer: report.answer(study), notes: MaintenanceReport.notes, isComplete: plan != nil)
+                loaded, answer: report.answer(study), notes: notes, isComplete: plan != nil)
             return Answer(
                 result: MaintenanceResult(
                     header: envelope.header, study: summary, works: operations, hook: report.hook,

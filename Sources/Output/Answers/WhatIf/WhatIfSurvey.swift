@@ -1,6 +1,7 @@
 import Alternatives
 import Assessment
 import Capacity
+import Dataset
 import ModelFile
 package import Requests
 package import Results
@@ -272,6 +273,7 @@ package struct WhatIfSurvey {
                 "\(description.label.isEmpty ? "" : "without the change ")\(Phrase.factor(peak))x the normal load"
             description.assumptions.append("the figures are for the peak (\(size))")
         }
+        if let history = sides.old.loaded.demand?.historyClause { description.assumptions.append(history) }
         cluster.alternative = description
         if !description.label.isEmpty {
             addLoad(of: results, comparedWith: tradeOffs.load, isAsked: sides.new.question.isAboutLoad, to: &cluster)

@@ -27,6 +27,11 @@ struct PlanCalendar {
         return Self.text(from.adding(months: months), withDay: months < 2, isShort: isShort)
     }
 
+    /// Nil without a first day, or if the text is no date.
+    func months(until date: String) -> Double? {
+        start.flatMap { start in CivilDate(date).map { Double($0.days - start.days) / Self.daysPerMonth } }
+    }
+
     /// `now`, `in June 2027`, `on 14 January 2027` or `in 5.5 months`.
     func when(_ months: Double) -> String {
         guard months > 0 else { return "now" }

@@ -76,7 +76,9 @@ struct CapacityDashboard {
         let option: CapacityCure? = result.order == nil ? nil : result.cures?.first
         if let months = result.order?.months, option != nil {
             let meaning: String = months > 0 ? "is the latest date to act" : "is the time to act"
-            tiles.append(Tile(calendar.label(months), meaning, Tone(result.outcome)))
+            // The order's months are rounded, but its date is not.
+            let exact: Double = result.order?.date.flatMap(calendar.months(until:)) ?? months
+            tiles.append(Tile(calendar.label(exact), meaning, Tone(result.outcome)))
         } else if let limit = firstLimit, let factor = limit.factor, !limit.exceeded {
             let meaning: String = "today's workload reaches the first known limit"
             tiles.append(Tile("\(Phrase.factor(factor))x", meaning, Tone(result.outcome)))

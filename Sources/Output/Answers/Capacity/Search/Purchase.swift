@@ -65,7 +65,7 @@ struct Purchase {
         if monthsLeft ?? .infinity <= outlook {
             options = SizeSearch(check).options
             if !options.isEmpty { outcome = .later }
-        } else if isDecided {
+        } else if isDecided, plan.history?.isReliable != false {
             check.aim = .shrink
             smaller = SizeSearch(check).options.first
         }
