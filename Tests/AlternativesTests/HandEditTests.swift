@@ -140,8 +140,10 @@ struct HandEditTests {
             $0.map { "\(model.name(ofProcess: $0)) on \(situation.workers[$0] ?? "")" }
         }
         let demand = workload.demand
+        var directives = workload.directives
+        directives.overridden = []
         return [
-            "engine": model.engine.rawValue, "directives": "\(model.conf) \(workload.directives)",
+            "engine": model.engine.rawValue, "directives": "\(model.conf) \(directives)",
             "shards": "\(shards.map(\.description).sorted())",
             "workers": "\(deployment.objects.nodes.map { "\($0.name) \($0.zone ?? "") \($0.allocatable)" }.sorted())",
             "containers": "\(deployment.containers)", "affinity": "\(set.template.spec.affinity)",

@@ -44,13 +44,12 @@ struct LowerBoundTests {
 
     @Test("A cache may evict keys for other keys, but not for buffers")
     func caches() throws {
-        let policy = "maxmemory-policy=allkeys-lru"
         let full = ["used_memory": "524300000", "used_memory_rss": "560000000", "maxmemory_policy": "allkeys-lru"]
         let evicting = try TroubledCluster(readings: full, full.merging(["evicted_keys": "900"]) { $1 })
-        #expect(try evicting.violation(policy) == nil)
+        #expect(try evicting.violation() == nil)
         let emptied = try TroubledCluster(
             readings: full.merging(["mem_clients_normal": "522000000", "db0": ""]) { $1 })
-        #expect(try emptied.violation(policy)?.subject.contains("mem_clients_normal") == true)
+        #expect(try emptied.violation()?.subject.contains("mem_clients_normal") == true)
     }
 
     @Test("Rising OOM errors, or a server's own lower maxmemory, show a full server")
@@ -77,6 +76,9 @@ struct LowerBoundTests {
             #expect(
                 try cluster.violation("maxclients=20000") == nil && cluster.violation("demand.connections=50") == nil)
         }
+        let refused = try TroubledCluster(
+            "db0:keys=9,expires=0\n# INFO of \(TroubledCluster.address(2))\nERR max number of clients reached\n")
+        #expect(try refused.violation()?.subject.contains(TroubledCluster.address(2)) == true)
         let typed = try TroubledCluster("")
         #expect(try typed.violation("demand.keys=1k", "demand.connections=9997")?.name == LimitUse.clientsName)
         #expect(try typed.violation("demand.keys=1k", "demand.connections=9996") == nil)
@@ -124,9 +126,8 @@ struct LowerBoundTests {
     @Test("A latency target from --set replaces that of the file")
     func otherQuantile() throws {
         let cluster = try TroubledCluster("")
-        try cluster.files.write(
-            "apiVersion: rehearse/v1\nkind: Demand\nmetadata: {name: x}\nspec: {keys: 1k, expect: {latency: {p99: 5ms}}}\n",
-            to: "demand.yaml")
+        let header = "apiVersion: rehearse/v1\nkind: Demand\nmetadata: {name: x}\n"
+        try cluster.files.write(header + "spec: {keys: 1k, expect: {latency: {p99: 5ms}}}\n", to: "demand.yaml")
         let target = try cluster.capacity("demand.expect.latency.p95=2ms").demand.expectations
         #expect(target.quantile == 0.95 && target.latency == 0.002)
     }

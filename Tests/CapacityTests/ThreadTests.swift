@@ -94,9 +94,9 @@ struct ThreadTests {
     @Test("Without commandstats, all commands count as reads. After CONFIG RESETSTAT, reads are unknown")
     func unknownReads() throws {
         let reset = try demand("cmdstat_get:calls=500,usec=500", before: ["cmdstat_get:calls=9000,usec=9000"])
-        #expect(reset.openGaps == [.requests])
+        #expect(reset.openGaps.contains(.requests))
         let counted = try demand("total_commands_processed:5000")
-        #expect(counted.reads.value == 500 && counted.openGaps.isEmpty)
+        #expect(counted.reads.value == 500 && !counted.openGaps.contains(.requests))
     }
 
     @Test(

@@ -14,7 +14,7 @@ struct SettingListTests {
     private static let onlyInFiles: Set = [
         "demand.values", "demand.shards", "demand.slowCommands", "environment.hosts", "environment.redisConf",
         "demand.hitRate", "environment.engine",
-        "environment.kubernetes", "environment.cluster",
+        "demand.observed", "demand.unmeasured", "environment.kubernetes", "environment.cluster",
     ]
 
     @Test func itHasExactlyTheKeysThatTheReadersAccept() throws {

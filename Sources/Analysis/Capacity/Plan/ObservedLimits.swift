@@ -49,8 +49,8 @@ extension ServerUse.Thread {
 }
 
 extension ServerUse {
-    /// The name under which the server was measured, or else that in the model.
-    var name: String { observed.first { !$0.name.isEmpty }?.name ?? server.name }
+    /// The name under which the server was measured. A pasted reply may not have one.
+    fileprivate var name: String { observed.first { !$0.name.isEmpty }?.name ?? "the measured server" }
 
     /// The server's name, with the measured cause of its memory use if there is one, or else with `detail`.
     func nameWithCause(isResident: Bool, or detail: String = "") -> String {
@@ -157,7 +157,9 @@ extension CapacityModel {
             return limit("\(use.name) (it refuses clients now)", clients: clients, reported: server.maxClients)
         }
         let busiest = demand.observed.servers.max { $0.connections < $1.connections }
-        return refusals + [limit(use.name, clients: amounts.connections.value, reported: busiest?.maxClients ?? 0)]
+        // The default does not override the files, which may have been edited since.
+        let reported = busiest.map(\.maxClients).flatMap { $0 == SizingDirectives().maxClients ? nil : $0 }
+        return refusals + [limit(use.server.name, clients: amounts.connections.value, reported: reported ?? 0)]
     }
 }
 

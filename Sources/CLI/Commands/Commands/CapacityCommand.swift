@@ -49,7 +49,8 @@ struct CapacityCommand: ParsableCommand {
             To keep the user across restarts, run ACL SAVE, or CONFIG REWRITE if no aclfile is configured.
 
             The exit status is 2 if the workload does not fit at its peak, 3 if that is unknown because the workers'
-            resources are missing, and 0 otherwise. With --fail-on full, the check covers the whole period of --in.
+            resources or a part of the measurement are missing, and 0 otherwise. With --fail-on full, the check covers
+            the whole period of --in. For saved replies, see `rehearse man measuring`.
             """.reflowed)
 
     /// The exit status if the current workload exceeds a hard limit.

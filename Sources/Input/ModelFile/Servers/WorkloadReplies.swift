@@ -78,7 +78,7 @@ package struct WorkloadReplies: Sendable {
             warn(at: unused.location, "the output of \(unused.name) is not used", "Rehearse does not read it")
         }
         warnOfBigKeys(in: report)
-        if !report.isDocument, report.info.keys.allSatisfy({ $0 == "cluster_enabled" }) {
+        if !report.isDocument, report.error == nil, report.info.keys.allSatisfy({ $0 == "cluster_enabled" }) {
             warn(at: report.location, "this reply is not used", "it shows neither data nor load nor health")
         } else if !report.isLoading {
             replies.append(Reply(report: report, place: place))

@@ -8,6 +8,13 @@ extension RedisConfReader {
         let answers = reports.filter { !$0.listsDifferences }
         // INFO is often pasted for one server only, so it says little about the others.
         if !origin.isKnown { apply(commonest: answers, \.directivesOfInfo, from: .assumed, named: "INFO") }
+        // It does decide whether they are a cache, unless the files say so.
+        if !others.contains(where: { $0.name == "maxmemory-policy" }) {
+            let evictionPolicy = { (report: ServerReport) in
+                report.directivesOfInfo.filter { $0.key == "maxmemory-policy" && $0.value != "noeviction" }
+            }
+            apply(commonest: answers, evictionPolicy, from: .assumed, named: "INFO")
+        }
         apply(commonest: answers, { $0.config ?? [:] }, from: .server, named: "CONFIG GET")
         if answers.contains(where: { $0.isForAllServers && $0.hasWholeConfig }) { markComplete(.server) }
     }

@@ -31,6 +31,9 @@ struct PastedReplies {
         "mem_fragmentation_bytes", "mem_fragmentation_ratio",
     ]
 
+    /// The messages that redis-cli prints in place of a reply.
+    private static let failures = ["ERR max number of clients", "NOAUTH ", "Could not connect to "]
+
     /// Empty for any other text.
     static func reports(in file: SourceFile) -> [ServerReport] {
         guard !file.lines.contains(where: { $0.hasPrefix("kind:") || $0.hasPrefix("apiVersion:") }) else { return [] }
@@ -72,6 +75,10 @@ struct PastedReplies {
         } else if let field = ToolOutput.keyStatistic(words) {
             set(field.name, field.value)
             isRecognized = true
+        } else if Self.failures.contains(where: line.contains) {
+            let index = currentReport(beginsAnother: true)
+            reports[index].error = line
+            isClosed = true
         } else if let name = ToolOutput.unusedReply(words) {
             if !unused.contains(where: { $0.name == name }) { unused.append(.init(name: name, location: location)) }
         } else {

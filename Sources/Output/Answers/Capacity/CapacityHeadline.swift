@@ -60,7 +60,11 @@ struct CapacityHeadline {
 
     private var answer: String {
         let hardLimits = reachedLimits.filter { $0.limit.kind == .hard }
-        if let first = hardLimits.first {
+        // A thread that was measured at its limit is the cause of the latency.
+        let hasMeasuredCPU = demand.observed.servers.contains { $0.cores > 0 }
+        let busyThread = hardLimits.first { hasMeasuredCPU && $0.limit.name == LimitUse.threadName && $0.isExceeded }
+        let beginsWithLatency = hardLimits.first?.limit.name == LimitUse.latencyName
+        if let first = (beginsWithLatency ? busyThread : nil) ?? hardLimits.first {
             let more = reachedLimits.count > 1 ? " In all, \(reachedLimits.count) limits are reached." : ""
             let when = first.isExceeded ? peakText.map { " \($0)" } ?? "" : " \(period)"
             return "DOES NOT FIT\(when): \(sentence(first))\(more)"
@@ -127,7 +131,7 @@ struct CapacityHeadline {
         var assumed: [String] = []
         if isKeyCountEstimated { assumed.append("\(Phrase.amount(demand.keys.value)) keys") }
         if let defaultValueSizes { assumed.append(defaultValueSizes.value) }
-        if demand.source(of: "reads") == WorkloadMeasurement.unmeasuredReadsSource {
+        if demand.source(of: "reads") == WorkloadMeasurement.unmeasuredReadsSource, outcome != .unknown {
             assumed.append("no reads, which the replies don't show")
         }
         if demand.writes.value == 0 { assumed.append("no writes") }

@@ -172,7 +172,7 @@ struct OrderText {
             details.append("The table of sizes has the settings that go with it.")
         }
         let hasOverhead = demand.observed.servers.contains { server in
-            server.clientMemory + server.linkMemory + server.scriptMemory + server.excessMemory > server.usedMemory / 2
+            server.clientMemory + server.linkMemory + server.scriptMemory + server.excessMemory > server.dataMemory / 2
         }
         if hasOverhead {
             details.append("It makes room for measured memory that is not keys. Removing its cause may be cheaper.")
