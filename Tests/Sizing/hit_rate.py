@@ -26,7 +26,7 @@ from pathlib import Path
 from typing import Any
 
 from matrix import print_table
-from servers import Connection, Failure, server_name
+from servers import Connection, Failure, encode, server_name
 
 MAXMEMORY = 8 << 20
 FACTORS = (0.5, 1, 2)
@@ -76,8 +76,10 @@ class Workload:
 
     def write(self, number: int) -> bytes:
         size = min(12_000, self.median_bytes * math.exp(self.sigma * DEVIATIONS[number % len(DEVIATIONS)]))
-        expiry = b" PX %d" % (self.ttl_seconds * random.uniform(800, 1200)) if self.ttl_seconds else b""
-        return b"SET item:%d %b%b\r\n" % (number, b"x" * int(size), expiry)
+        name = b"item:%d" % number
+        if self.ttl_seconds:
+            return encode(b"SET", name, bytes(int(size)), b"PX", int(self.ttl_seconds * random.uniform(800, 1200)))
+        return b"*3\r\n$3\r\nSET\r\n$%d\r\n%b\r\n$%d\r\n%b\r\n" % (len(name), name, size, bytes(int(size)))
 
 
 WORKLOADS = {
@@ -155,7 +157,7 @@ def send_steadily(groups: list[list[Cache]], ended: threading.Event) -> None:
     chance, start, sent = random.Random(1), time.monotonic(), 0.0
     while not ended.wait(0.2):
         now = time.monotonic() - start
-        if now - sent > LONGEST_PAUSE_SECONDS:
+        if now > WARM_UP_SECONDS and now - sent > LONGEST_PAUSE_SECONDS:
             raise Failure(f"the host is too busy for steady traffic: requests were {now - sent:.0f} s late")
         exchanges = []
         for group in groups:
@@ -183,8 +185,7 @@ def running(program: str, workloads: dict[str, Workload], first_port: int) -> It
             time.sleep(0.5)
         client = pool.submit(send_steadily, list(caches.values()), ended)
         try:
-            with contextlib.suppress(futures.TimeoutError):
-                client.result(WARM_UP_SECONDS)
+            futures.wait([client], WARM_UP_SECONDS)
             yield caches
         finally:
             ended.set()

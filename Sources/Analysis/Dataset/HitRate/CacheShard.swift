@@ -48,6 +48,8 @@ struct CacheShard {
     /// Redis evicts the oldest of a few random keys, which thins out the idle times above this quantile.
     private static let highestQuantile: Double = 0.6
     private static let lowestQuantile: Double = 0.1
+    /// The ranges allow this fraction of the lost hits for the difference between Redis's LRU and an exact one.
+    private static let margin: Double = 0.1
     /// The traffic of a short measurement is taken to represent this many seconds.
     private static let steadySeconds: Double = 900
     private static let expiryCommands: Set<String> = ["expire", "expireat", "pexpire", "pexpireat", "persist"]
@@ -148,8 +150,8 @@ struct CacheShard {
         let most = passing.rate * max(1, trafficRatio) - newKeys + earlyExpirations
         func bounded(_ lost: Double) -> Double { min(hits, max(0, lost)) }
         return ExtraMisses(
-            expected: bounded((reused + earlyExpirations / 2) * readFraction), least: bounded(fewest),
-            most: bounded(most), variance: (passing.variance + newKeys / seconds) * readFraction * readFraction)
+            expected: bounded((reused + earlyExpirations / 2) * readFraction), least: bounded(fewest * (1 - Self.margin)),
+            most: bounded(most * (1 + Self.margin)), variance: (passing.variance + newKeys / seconds) * readFraction * readFraction)
     }
 
     /// Evicted keys leave no trace, so this extends the trend below today's size, by which each doubling of the keys

@@ -73,9 +73,13 @@ struct HitRateText {
         if forecast.range.upperBound - forecast.range.lowerBound < 0.001, abs(hitRate - curve.measured) < 0.001 {
             return "\(start) would stay the same."
         }
-        let estimate = "\(start) would be about \(Self.withMisses(hitRate, misses))"
-        guard hitRate > curve.measured else { return "\(estimate). The range is \(Self.range(of: forecast))." }
-        return "\(estimate). That extends the measured trend, and the range is \(Self.range(of: forecast))."
+        let estimate = Self.withMisses(hitRate, misses)
+        let range = Self.range(of: forecast)
+        // With more memory than was measured, only the range is reliable.
+        if forecast.range.upperBound > curve.measured, forecast.range.upperBound >= curve.ceiling - 0.001 {
+            return "\(start) would be \(range). The trend suggests \(estimate), but that is a rough estimate."
+        }
+        return "\(start) would be about \(estimate). The range is \(range)."
     }
 
     private static func withMisses(_ hitRate: Double, _ misses: Double) -> String {
