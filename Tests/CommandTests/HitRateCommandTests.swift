@@ -27,7 +27,8 @@ struct HitRateCommandTests {
         let text = try ask("capacity", hitRate: Self.forecast)
         #expect(text.contains("measured hit rate is 90.0 %, with 900 misses a second"), "\(text)")
         #expect(text.contains("(maxmemory 512Mi), it would be about 80.0 %, with 1,800 misses a second"))
-        #expect(text.contains("(maxmemory 2Gi), it would be 90.0 to 97.0 %. The trend suggests 95.0 %, with 450 misses"))
+        #expect(
+            text.contains("(maxmemory 2Gi), it would be 90.0 to 97.0 %. The trend suggests 95.0 %, with 450 misses"))
     }
 
     @Test func countersAloneGiveOnlyTheCeiling() throws {

@@ -150,8 +150,10 @@ struct CacheShard {
         let most = passing.rate * max(1, trafficRatio) - newKeys + earlyExpirations
         func bounded(_ lost: Double) -> Double { min(hits, max(0, lost)) }
         return ExtraMisses(
-            expected: bounded((reused + earlyExpirations / 2) * readFraction), least: bounded(fewest * (1 - Self.margin)),
-            most: bounded(most * (1 + Self.margin)), variance: (passing.variance + newKeys / seconds) * readFraction * readFraction)
+            expected: bounded((reused + earlyExpirations / 2) * readFraction),
+            least: bounded(fewest * (1 - Self.margin)),
+            most: bounded(most * (1 + Self.margin)),
+            variance: (passing.variance + newKeys / seconds) * readFraction * readFraction)
     }
 
     /// Evicted keys leave no trace, so this extends the trend below today's size, by which each doubling of the keys
