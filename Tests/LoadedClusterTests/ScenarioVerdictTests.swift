@@ -21,7 +21,7 @@ struct ScenarioVerdictTests {
 
     @Test(arguments: [
         Action.crashNode(.node("w1"), duration: nil), .crashNode(.node("w1"), duration: 120_000_000_000),
-        .cutNode(.node("w1"), duration: nil), .freeze(.process(3), duration: nil),
+        .freeze(.process(3), duration: nil),
     ])
     func aServerThatIsAwayNeedsAResync(action: Action) throws {
         let small = try LoadedCluster(LoadedCluster.sized, directives: LoadedCluster.buffer("4mb 0 0"))

@@ -66,7 +66,8 @@ package enum AlternativeReader {
         return loaded.measured(on: draft.today.model, movesSlots: draft.movesSlots)
     }
 
-    /// The cluster without the input's options and patch; nil if these change only the workload, or are needed to read it.
+    /// The cluster without the input's options and patch; nil if these change only the workload, or are needed to read
+    /// it.
     private static func unchanged(_ input: ModelInput) -> LoadedModel? {
         var plain = input
         plain.overrides = DemandReader.split(input.overrides).demand
@@ -80,6 +81,10 @@ package enum AlternativeReader {
     /// Words are evaluated on the cluster that all keys describe, wherever these are on the command line. If a word and
     /// a key set the same value, the word wins, unless the key comes after the last word.
     package static func draft(for input: ModelInput) throws(ModelError) -> InputDraft? {
+        try draft(for: input, isResizedLater: false)
+    }
+
+    private static func draft(for input: ModelInput, isResizedLater: Bool) throws(ModelError) -> InputDraft? {
         let translatable = input.overrides.compactMap(Option.init)
         // If there are words, this call translates only those, and the recursive call below translates the keys.
         let options = translatable.contains(where: \.isWord) ? translatable.filter(\.isWord) : translatable
@@ -88,7 +93,7 @@ package enum AlternativeReader {
         baseInput.overrides.removeAll(where: options.map(\.text).contains)
         // The same draft is used with each patch that the planner tries, so it must not depend on one.
         baseInput.patch = nil
-        let keysDraft = try draft(for: baseInput)
+        let keysDraft = try draft(for: baseInput, isResizedLater: options.contains { $0.name.text == "shards" })
         // A directive may exist only in the version that a word chooses.
         if options.contains(where: { $0.name.key == "engine" }) {
             baseInput.overrides.removeAll { RedisDirective.named(key(of: $0)) != nil }
@@ -105,7 +110,7 @@ package enum AlternativeReader {
             }
         }
         do {
-            var draft = try InputDraft(settings, for: today)
+            var draft = try InputDraft(settings, for: today, isResizedLater: isResizedLater)
             // The edit of a word can also set keys other than its own.
             let keysOfEdits = draft.overrides.filter { !laterKeys.contains(key(of: $0)) }
             draft.overrides = merging(keysDraft?.overrides ?? [], with: keysOfEdits)

@@ -38,8 +38,9 @@ package struct InputDraft: Sendable {
     package internal(set) var unwritable: String?
     private var directives = FileChange()
 
+    /// - Parameter isResizedLater: another draft sets the number of shards.
     /// - Throws: a `SettingError` if the cluster has nothing that one of the settings could change.
-    package init(_ settings: [Setting], for today: LoadedModel) throws {
+    package init(_ settings: [Setting], for today: LoadedModel, isResizedLater: Bool = false) throws {
         self.today = today
         names = settings.map(\.name.text)
         for word in Word.all {
@@ -52,7 +53,7 @@ package struct InputDraft: Sendable {
         // A key is more specific than a word, so it comes later and wins.
         for setting in settings {
             guard case .key(let key) = setting.name else { continue }
-            try checkImbalance(setting)
+            if !isResizedLater { try checkImbalance(setting) }
             if key.hasPrefix("environment.disk.") || key.hasPrefix("environment.nfs.") { forgetMeasuredFsyncTime() }
             overrides.removeAll { $0.hasPrefix("\(key)=") }
             if setting.directive == nil { overrides.append(setting.text) } else { setDirective(key, to: setting.value) }

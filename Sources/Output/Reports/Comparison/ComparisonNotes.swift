@@ -74,7 +74,7 @@ struct ComparisonNotes {
     /// The open points, and some of the `notes`.
     func caveats(with notes: [String]) -> [String] { openPoints + notes }
 
-    /// The distinct lines of all alternatives. A line that only some of those which can run have begins with their labels.
+    /// The distinct lines of all alternatives. A line that only some of them have begins with their labels.
     private func attributed(_ lines: (DiffResult.Cluster) -> [String]) -> [String] {
         clusters.flatMap(lines).distinct.map { line in
             let labels = clusters.filter { lines($0).contains(line) }.compactMap(\.alternative?.label)

@@ -115,7 +115,7 @@ extension DiffResult {
         @OmittedIfNil package var obstacle: String?
         /// A command that helps to get past that obstacle, or past a failure that the answer shows.
         @OmittedIfNil package var next: String?
-        /// The multiple of the normal load at which the cluster without the change is simulated; omitted without a peak.
+        /// The peak of the cluster without the change, as a multiple of its normal load; omitted if it has none.
         @OmittedIfNil package var peak: Double?
 
         /// The name of the cluster without the change. Its peak is not the load of today.

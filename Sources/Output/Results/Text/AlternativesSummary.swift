@@ -45,7 +45,11 @@ extension [DiffResult.Cluster] {
         func figure(_ id: String, in cluster: Element) -> DiffResult.Figure? { cluster.figures?.first { $0.id == id } }
         let changed = flatMap { $0.figures ?? [] }.filter { $0.differs && $0.kind != .resource }
         let ranked = changed.filter { $0.verdict != nil } + changed
-        guard let lead = ranked.first else { return nil }
+        // Of the first kind, the figure that changes in the most alternatives shows their range best.
+        func reach(_ figure: DiffResult.Figure) -> Int { changed.count { $0.id == figure.id && $0.verdict != nil } }
+        guard let lead = ranked.filter({ $0.kind == ranked[0].kind }).max(by: { reach($0) < reach($1) }) else {
+            return nil
+        }
         let differing = filter { figure(lead.id, in: $0)?.differs == true }
         let shown = differing.count > 2 ? [differing[0], differing[differing.count - 1]] : differing
         let values = shown.map { "\(figure(lead.id, in: $0)?.after.text ?? "") with \($0.alternative?.label ?? "it")" }
