@@ -176,7 +176,7 @@ package struct WhatIfSurvey {
         consequences.addFailovers(to: &cluster, events: alternative.description.events)
         // A plan states the cost of its own rollout.
         if !makesPlan, let note = consequences.transition(by: alternative) {
-            cluster.notes?.append(note)
+            cluster.notes?.insert(note, at: 0)
         }
         let namedEvents = (cluster.figures ?? []).filter { alternative.description.events.contains($0.id) }
         if consequences.exceededLimit != nil {
