@@ -38,6 +38,12 @@ struct WhatIfLoadTests {
         for phrase in phrases { #expect(text(result).contains(phrase), "\(result)") }
     }
 
+    @Test(arguments: ["lose-worker", "freeze-master"])
+    func requestsStopFailingAfterAFailover(event: String) throws {
+        let result = try ask(event, of: Self.zones)
+        #expect(text(result).contains("requests that fail") && !text(result).contains("no end"), "\(result)")
+    }
+
     @Test func onlyAStatedTargetFailsTheGate() throws {
         let words = "cpu=250m traffic=2x kill-master --fail-on worse"
         #expect(try text(ask(words, of: Self.zones)).contains("cost p99 latency"))

@@ -1,17 +1,26 @@
 import Assessment
+import ClusterModel
 import Results
+import SystemModel
 import Wording
 
 /// The rows of `what-if` about the requests during one event: how many are lost, and how the survivors cope.
 struct SurvivorFigures {
     private typealias Figure = DiffResult.Figure
 
+    /// A run may end just after a failover. It is extended by this time, in ns, or its last losses would seem endless.
+    private static let timeAfterRecovery: Int64 = 5_000_000_000
+
     /// Of the run with the median downtime. It is nil if the input shows no requests.
     private let requests: EventRequests?
 
     init(_ event: WhatIfSide.Event?) {
         requests = event.flatMap { event in
-            let (simulation, run) = event.assessment.medianRun(of: event.result)
+            let (median, run) = event.assessment.medianRun(of: event.result)
+            guard var scenario = median.scenario else { return nil }
+            scenario.horizon += Self.timeAfterRecovery
+            let simulation = ClusterSimulation(model: median.model, scenario: scenario, seed: median.seed)
+            simulation.skipsIdleUpgradeTime = median.skipsIdleUpgradeTime
             return EventRequests(ofRun: run, in: simulation)
         }
     }
