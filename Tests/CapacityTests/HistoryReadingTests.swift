@@ -52,6 +52,10 @@ struct HistoryFileTests {
         ("Time,keys\n2026-03-14,-4", "h.csv:2:12", "at least 0"),
         ("Time,keys a,keys b\n2026-03-14,1,2", "h.csv:1:13", "the second one for keys"),
         ("Time,\"redis_db_keys{pod=\"\"a-0\"\"}\"\n2026-03-14,1", "h.csv:1:6", "one server"),
+        (
+            "date,shard,keys\n2026-03-01,totl,5\n" + (2...5).map { "2026-03-0\($0),total,5\n" }.joined(), "h.csv:2:1",
+            "no other row has that name"
+        ),
         ("Time,memory\n2026-03-14,1536", "h.csv:1:6", "too small to be bytes"),
         ("Time,keys\n2026-03-14,", "h.csv:1:1", "without data"),
         ("Time,cache-0\n2026-03-14,1", "h.csv:1:1", "not a history"),

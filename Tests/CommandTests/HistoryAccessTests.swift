@@ -58,6 +58,19 @@ struct HistoryAccessTests {
         try expect(options, says: "other users can read a command line", status: 64)
     }
 
+    @Test("import saves a history, which the folder then uses", .enabled(if: SingleServer.canRun, SingleServer.advice))
+    func importSavesIt() throws {
+        let result = try SingleServer.shell(
+            """
+            redis-cli -h $HOST cluster addslotsrange 0 16383 >/dev/null
+            printf 'Time,keys\\n1773446400000,5000\\n1773532800000,7000\\n' >export.csv
+            "$REHEARSE" import $HOST -o mine --watch 1s --probes 0 --history export.csv >/dev/null
+            cat mine/history.csv; "$REHEARSE" capacity mine --runs 2
+            """)
+        #expect(result.output.hasPrefix("date,shard,keys\n2026-03-14,total,5000\n2026-03-15,total,7000\n"), "\(result.errors)")
+        #expect(result.output.contains("7,000 keys"), "\(result.output)")
+    }
+
     @Test func certificates() throws {
         let scratch = try Scratch()
         let files = ["cert.pem", "key.pem"].map { scratch.url.path + "/" + $0 }

@@ -163,13 +163,23 @@ struct HistoryOptions: ParsableArguments {
     private func query(_ server: HistoryServer, for input: ClusterInput) throws -> LoadHistory {
         let name = String((source ?? "").prefix { $0 != "?" })
         let target = try target(of: input)
+        var progress = input.host.progress(total: nil, unit: "request")
+        progress?.label = "reading the history"
+        var count = 0
+        func send(_ query: RangeQuery) throws(HistoryError) -> RangeReply {
+            progress?.show(count)
+            count += 1
+            return try server.send(query)
+        }
         do throws(HistoryError) {
             let scraped = try ScrapedHistory(
                 of: target, source: name, now: Int(CivilDate.currentSeconds()), window: days ?? Self.defaultDays,
-                send: server.send)
+                send: send)
+            progress?.clear()
             for warning in scraped.warnings { input.host.report("warning: \(name): \(warning)") }
             return scraped.history
         } catch {
+            progress?.clear()
             throw HistoryError("\(name): \(error)")
         }
     }

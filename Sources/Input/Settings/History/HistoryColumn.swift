@@ -135,6 +135,7 @@ struct HistoryNumbers {
     /// - Parameter scale: the factor for a number without a unit.
     func value(_ text: String, isBytes: Bool, scale: Double, at location: InputLocation) throws(Diagnostic) -> Double {
         if let whole = Int(text), whole >= 0 { return Double(whole) * scale }
+        if decimalSeparator == ".", let plain = Double(text), plain >= 0, plain < 1e18 { return plain * scale }
         func refusal(_ why: String, _ instead: String) -> Diagnostic {
             Diagnostic(at: location, "the value \(YAMLNode.shortened(text))", why, instead: instead)
         }

@@ -27,6 +27,7 @@ package struct HistoryFile: Sendable {
         }
         let start = window.map { (end / TimeText.secondsPerDay + 1 - $0) * TimeText.secondsPerDay } ?? 0
         let byShard = Dictionary(grouping: table.rows.filter { $0.time ?? -1 >= start }, by: \.shard)
+        try Self.refuseStrayRow(in: byShard, of: file)
         let totalRows = byShard[""] ?? []
         let shards = byShard.filter { !$0.key.isEmpty }.sorted { $0.key < $1.key }.map { name, rows in
             let servers = name.split(separator: " ").map { PrintableText.line(of: String($0)) }
@@ -44,12 +45,25 @@ package struct HistoryFile: Sendable {
                     at: location, "rates that are \(step / 60) minutes apart", "they miss shorter peaks",
                     instead: "export them with an interval of 5 minutes, or use --history URL"))
         }
-        history.warnings = warnings.map { "In the history, \($0.what): \($0.why)." }
+        history.warnings = warnings.map { "The history has \($0.what): \($0.why)." }
         if let gaps = history.gapText {
             warnings.append(
                 Diagnostic(
                     at: location, "no complete data \(gaps)", "a peak at that time would be missed",
                     instead: "if there was one, set demand.peak"))
+        }
+    }
+
+    /// A mistyped name would add a shard: it has one row, on a day on which a longer series has none.
+    private static func refuseStrayRow(in byShard: [String: [HistoryTable.Row]], of file: SourceFile) throws(Diagnostic) {
+        for (name, rows) in byShard.sorted(by: { $0.key < $1.key }) where rows.count == 1 && !name.isEmpty {
+            let isMissedElsewhere = byShard.values.contains { others in
+                others.count > 3 && !others.contains { $0.time == rows[0].time }
+            }
+            guard isMissedElsewhere else { continue }
+            throw Diagnostic(
+                at: .file(file.path, line: rows[0].line, column: 1), "the shard \(YAMLNode.shortened(name))",
+                "no other row has that name", instead: "write \(total), or the servers as in the shard's other rows")
         }
     }
 
@@ -63,7 +77,8 @@ package struct HistoryFile: Sendable {
     private static func days(of rows: [HistoryTable.Row]) -> [LoadHistory.Day] {
         var days: [Int: LoadHistory.Day] = [:]
         var partialDays: [LoadHistory.Metric: Set<Int>] = [:]
-        for metric in LoadHistory.Metric.allCases {
+        let columns = rows.reduce(into: Set<HistoryColumn>()) { $0.formUnion($1.values.keys) }
+        for metric in LoadHistory.Metric.allCases where columns.contains(.values(metric)) {
             let samples = rows.filter { $0.values[.values(metric)] != nil }
             let step = step(of: samples) ?? TimeText.secondsPerDay
             let isSampled = step <= TimeText.secondsPerDay / 2

@@ -6,6 +6,7 @@ struct HistoryTable {
     private typealias Cell = DelimitedText.Cell
 
     struct Row {
+        var line: Int
         /// Seconds since 1970; nil in a row for an hour of the day.
         var time: Int?
         /// Empty for the whole cluster.
@@ -62,7 +63,7 @@ struct HistoryTable {
         let numbers = HistoryNumbers(of: texts, hasSemicolons: delimiter == UInt8(ascii: ";"))
         rows = zip(body, try times(of: body)).map { row, time in
             let shard = cell(.shard, of: row).text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-            return Row(time: time, shard: shard.lowercased() == HistoryFile.total ? "" : shard, values: [:])
+            return Row(line: row[0].line, time: time, shard: shard.lowercased() == HistoryFile.total ? "" : shard, values: [:])
         }
         for (column, position) in numeric { try read(column, at: position, of: body, numbers) }
     }
@@ -103,7 +104,7 @@ struct HistoryTable {
         let more = unused.count > 1 ? " and \(unused.count - 1) more" : ""
         warnings.append(
             Diagnostic(
-                at: location(first), "the column \(YAMLNode.shortened(first.text))\(more)", "not read",
+                at: location(first), "the unknown column \(YAMLNode.shortened(first.text))\(more)", "only known columns are read",
                 instead: "to use a column, name it memory, keys, reads or writes"))
     }
 

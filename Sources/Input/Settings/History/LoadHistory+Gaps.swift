@@ -35,8 +35,8 @@ extension LoadHistory {
 }
 
 extension [LoadHistory.Day] {
-    /// A partial day may have missed its peak. So it keeps a figure only if no complete day within a week has a higher
-    /// one, and it has no usual value.
+    /// A partial day may have missed its peak. So it keeps a figure only if that is higher than those of the complete
+    /// days within a week, and it has no usual value.
     ///
     /// - Parameter isPartial: takes the days since 1970.
     package func withoutLowFigures(isPartial: (Int, LoadHistory.Metric) -> Bool) -> [LoadHistory.Day] {
@@ -47,10 +47,14 @@ extension [LoadHistory.Day] {
                 let distances = complete.map { abs($0.date.days - day.date.days) }
                 let reach = Swift.max(7, distances.min() ?? 0)
                 let isLow = zip(complete, distances).contains { other, distance in
-                    distance <= reach && other.figures[metric]?.peak ?? 0 > figure.peak
+                    distance <= reach && other.figures[metric]?.peak ?? 0 >= figure.peak
                 }
                 kept.figures[metric] =
                     isLow ? nil : .init(peak: figure.peak, usual: complete.isEmpty ? figure.usual : nil)
+            }
+            // The limit belongs to the memory.
+            if isPartial(day.date.days, .maxMemory) {
+                kept.figures[.maxMemory] = kept.figures[.memory] == nil ? nil : day.figures[.maxMemory]
             }
             return kept.figures.isEmpty ? nil : kept
         }

@@ -8,9 +8,6 @@ struct MetricExpressions {
     /// The seconds over which a rate is averaged. They span at least two scrapes.
     var rateWindow: Int = 300
 
-    /// A label that `withRole` adds to the series of replicas.
-    static let replicaLabel: String = "replica_role"
-
     /// The seconds between two rates, when looking for the peak.
     var peakStep: Int { rateWindow * 2 / 5 }
     /// The same for the mean. Thirteen minutes don't keep step with a job that runs at fixed minutes.
@@ -40,7 +37,7 @@ struct MetricExpressions {
     var writes: String { commands(",cmd=~\"\(CommandNames.writes.sorted().joined(separator: "|"))\"") }
 
     private func commands(_ matcher: String) -> String {
-        withRole("max by (\(label)) (sum without (cmd) (\(windowed("rate", "commands_total", matcher))))")
+        "max by (\(label)) (sum without (cmd) (\(windowed("rate", "commands_total", matcher))))"
     }
 
     /// A full resync lifts a replica's offset from 0 to the master's, and a restart can lower it. Neither is a write.
@@ -52,17 +49,16 @@ struct MetricExpressions {
 
     private func samples(of name: String) -> String { "sum by (\(label)) (\(windowed("count_over_time", name)))" }
 
+    /// A series for each server that has samples in the window.
+    var scraped: String { samples(of: "memory_used_bytes") }
+
     /// The servers that were replicas in every sample of the window. The role in `redis_instance_info` is of no use
     /// here: a pod's own label `role` replaces it.
-    var replicas: String { "(\(samples(of: "slave_info")) >= \(samples(of: "memory_used_bytes")))" }
+    private var replicas: String { "(\(samples(of: "slave_info")) >= \(scraped))" }
 
-    /// 1 for each server that is scraped, with `replicaLabel` for the replicas.
-    var roles: String {
-        "(label_replace(count by (\(label)) \(replicas), \"\(Self.replicaLabel)\", \"yes\", \"\(label)\", \".*\")"
-            + " or on (\(label)) count by (\(label)) (\(samples(of: "memory_used_bytes"))))"
-    }
+    // Each role has a query of its own. A label for it would need `or`, and VictoriaMetrics then gives a server one role
+    // for the whole time.
+    func onMasters(_ values: String) -> String { "\(values) unless on (\(label)) \(replicas)" }
 
-    func withRole(_ values: String) -> String {
-        "\(values) * on (\(label)) group_left (\(Self.replicaLabel)) \(roles)"
-    }
+    func onReplicas(_ values: String) -> String { "\(values) and on (\(label)) \(replicas)" }
 }

@@ -12,17 +12,18 @@ struct ServerMetrics {
         var master = Figures()
         var replica = Figures()
 
-        var isEmpty: Bool { master.peak.isEmpty && replica.peak.isEmpty }
+        var isEmpty: Bool { master.peak.isEmpty }
     }
 
     /// The metrics whose figure for a shard is the largest of its servers'.
     private(set) var figures: [LoadHistory.Metric: Figures] = [:]
     private(set) var reads = ByRole()
-    private(set) var writes = ByRole()
+    /// Those of masters.
+    private(set) var writes = Figures()
     /// All commands. They are read only if the exporter does not count each kind.
     private(set) var commands = ByRole()
-    /// The fraction of each day for which a server has samples, as the peaks.
-    private(set) var coverage = ByRole()
+    /// The fraction of each day for which a server has samples: as a master, and in any role.
+    private var coverage: (master: ServerDays, any: ServerDays) = (ServerDays(), ServerDays())
     /// The samples of `redis_slave_info`, for each master's address.
     private(set) var links: [DailyQueries.Series] = []
     private(set) var epochs = ServerDays()
@@ -79,11 +80,14 @@ struct ServerMetrics {
         epochs = table(try queries.daily { expressions.gauge("cluster_my_epoch", "max_over_time", over: $0) })
         let sizes = try queries.daily { "max(max_over_time(\(expressions.series("cluster_size"))[\($0)])) > 0" }
         clusterSize = ServerDays(sizes, dayCount: queries.days.count) { _ in 0 }
-        let step = expressions.meanStep
-        let scraped = try queries.daily {
-            "count_over_time(\(expressions.roles)[\($0):\(step)s]) * \(step) / \(DailyQueries.secondsPerDay)"
-        }
-        (coverage.master.peak, coverage.replica.peak) = tablesByRole(scraped)
+        coverage.master = try fractionOfDay(expressions.onMasters(expressions.scraped))
+        coverage.any = try fractionOfDay(expressions.scraped)
+    }
+
+    /// The fraction of each day for which a server has a value.
+    private mutating func fractionOfDay(_ values: String) throws(HistoryError) -> ServerDays {
+        let (step, day) = (expressions.meanStep, DailyQueries.secondsPerDay)
+        return table(try queries.daily { "count_over_time((\(values))[\($0):\(step)s]) * \(step) / \(day)" })
     }
 
     private mutating func readGauges() throws(HistoryError) {
@@ -103,9 +107,9 @@ struct ServerMetrics {
 
     private mutating func readRates() throws(HistoryError) {
         reads = try byRole(expressions.reads)
-        writes = try byRole(expressions.writes)
-        if reads.isEmpty, writes.isEmpty {
-            commands = try byRole(expressions.withRole(expressions.rate("commands_processed_total")))
+        writes = try byServer(expressions.onMasters(expressions.writes))
+        if reads.isEmpty, writes.peak.isEmpty {
+            commands = try byRole(expressions.rate("commands_processed_total"))
         }
         figures[.streamBytes] = try byServer(expressions.streamBytes)
         figures[.evictions] = try byServer(expressions.rate("evicted_keys_total"))
@@ -116,31 +120,17 @@ struct ServerMetrics {
         }
     }
 
-    private mutating func peaksAndMeans(of rate: String) throws(HistoryError)
-        -> (peaks: [DailyQueries.Series], means: [DailyQueries.Series])
-    {
+    private mutating func byServer(_ rate: String, label: String? = nil) throws(HistoryError) -> Figures {
         let (peakStep, meanStep) = (expressions.peakStep, expressions.meanStep)
         let peaks = try queries.daily { "max_over_time((\(rate))[\($0):\(peakStep)s])" }
-        guard !peaks.isEmpty else { return ([], []) }
-        return (peaks, try queries.daily { "avg_over_time((\(rate))[\($0):\(meanStep)s])" })
-    }
-
-    private mutating func byServer(_ rate: String, label: String? = nil) throws(HistoryError) -> Figures {
-        let (peaks, means) = try peaksAndMeans(of: rate)
+        guard !peaks.isEmpty else { return Figures() }
+        let means = try queries.daily { "avg_over_time((\(rate))[\($0):\(meanStep)s])" }
         return Figures(peak: table(peaks, by: label), usual: table(means, by: label))
     }
 
     private mutating func byRole(_ rate: String) throws(HistoryError) -> ByRole {
-        let (peaks, means) = try peaksAndMeans(of: rate)
-        var result = ByRole()
-        (result.master.peak, result.replica.peak) = tablesByRole(peaks)
-        (result.master.usual, result.replica.usual) = tablesByRole(means)
-        return result
-    }
-
-    private func tablesByRole(_ series: [DailyQueries.Series]) -> (master: ServerDays, replica: ServerDays) {
-        let role = MetricExpressions.replicaLabel
-        return (table(series.filter { $0.labels[role] == nil }), table(series.filter { $0.labels[role] != nil }))
+        let master = try byServer(expressions.onMasters(rate))
+        return master.peak.isEmpty ? ByRole() : ByRole(master: master, replica: try byServer(expressions.onReplicas(rate)))
     }
 
     /// The commands of the mean master in each hour, on the median day. A server that is not scraped lowers neither.
@@ -151,8 +141,7 @@ struct ServerMetrics {
         guard end - start >= DailyQueries.secondsPerDay else { return }
         var hourly = expressions
         hourly.rateWindow = max(3600, hourly.rateWindow)
-        let expression =
-            "avg(\(hourly.rate("commands_processed_total")) unless on (\(hourly.label)) \(hourly.replicas))"
+        let expression = "avg(\(hourly.onMasters(hourly.rate("commands_processed_total"))))"
         let points: [RangeReply.Point]
         do {
             let query = RangeQuery(expression: expression, start: start + 3600, end: end, step: 3600)
@@ -195,7 +184,7 @@ struct ServerMetrics {
             }
         }
         var result = figures.compactMapValues(largest)
-        let (masterReads, masterWrites) = (largest(reads.master), largest(writes.master))
+        let (masterReads, masterWrites) = (largest(reads.master), largest(writes))
         if masterReads != nil || masterWrites != nil {
             // A command has no series before its first call.
             let none = LoadHistory.Figure(peak: 0, usual: 0)
@@ -208,7 +197,7 @@ struct ServerMetrics {
                 peak: own.peak + ofReplicas(reads.replica.peak),
                 usual: own.usual.map { $0 + ofReplicas(reads.replica.usual) })
             result[.reads] = reads.isEmpty ? nil : allReads
-            result[.writes] = writes.isEmpty ? nil : masterWrites ?? none
+            result[.writes] = writes.peak.isEmpty ? nil : masterWrites ?? none
         } else if let all = largest(commands.master), let repeated = largest(commands.replica) {
             result[.writes] = repeated
             let usual = all.usual.flatMap { all in repeated.usual.map { max(0, all - $0) } }
@@ -219,7 +208,7 @@ struct ServerMetrics {
 
     /// The fractions of a day for which a shard's master, and any of its servers, has samples.
     func coverage(of shard: [Int], on day: Int) -> (master: Double, any: Double) {
-        let master = coverage.master.peak.values(of: shard, on: day).reduce(0, +)
-        return (master, max(master, coverage.replica.peak.largest(of: shard, on: day) ?? 0))
+        let master = coverage.master.values(of: shard, on: day).reduce(0, +)
+        return (master, max(master, coverage.any.largest(of: shard, on: day) ?? 0))
     }
 }
