@@ -67,7 +67,9 @@ struct HistoryAccessTests {
             "$REHEARSE" import $HOST -o mine --watch 1s --probes 0 --history export.csv >/dev/null
             cat mine/history.csv; "$REHEARSE" capacity mine --runs 2
             """)
-        #expect(result.output.hasPrefix("date,shard,keys\n2026-03-14,total,5000\n2026-03-15,total,7000\n"), "\(result.errors)")
+        #expect(
+            result.output.hasPrefix("date,shard,keys\n2026-03-14,total,5000\n2026-03-15,total,7000\n"),
+            "\(result.errors)")
         #expect(result.output.contains("7,000 keys"), "\(result.output)")
     }
 

@@ -174,7 +174,8 @@ struct PrometheusTests {
 
             """)
         let prefix = """
-            chmod +x \(kubectl); export PATH=\(scratch.url.path):$PATH REHEARSE_PROGRAM=$REHEARSE SOURCE_DATE_EPOCH=\(Self.now)
+            chmod +x \(kubectl); export PATH=\(scratch.url.path):$PATH
+            export REHEARSE_PROGRAM=$REHEARSE SOURCE_DATE_EPOCH=\(Self.now)
 
             """
         let plugin = "packaging/kubectl-rehearse capacity --no-exec"

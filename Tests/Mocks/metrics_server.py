@@ -1,4 +1,4 @@
-"""A server for HistoryAccessTests. The first part of a path chooses its behaviour; a query that it accepts has no result.
+"""A server for HistoryAccessTests. The first part of a path chooses its behaviour. It has no series.
 
 It prints its port, and logs each request's path and credentials to standard error. With a certificate and a key as its
 arguments, it uses TLS.

@@ -92,7 +92,7 @@ struct HistoryOptions: ParsableArguments {
     func validate() throws {
         if let historyWindow, !(1...Self.maxDays).contains(days ?? 0) {
             throw ValidationError(
-                "--history-window \(PrintableText.line(of: historyWindow)): use a time from 1d to 3y, such as 28d or 6months"
+                "--history-window \(PrintableText.line(of: historyWindow)): use 1d to 3y, such as 28d or 6months"
             )
         }
         guard let url else {
@@ -115,7 +115,7 @@ struct HistoryOptions: ParsableArguments {
         if historyHeader.contains(where: { !$0.hasPrefix("@") && Self.isSecret($0.prefix { $0 != ":" && $0 != "=" }) })
         {
             throw ValidationError(
-                "--history-header: other users can read a command line, so put a secret header in a file, and pass @FILE"
+                "--history-header: other users can read a command line, so pass a secret header as @FILE"
             )
         }
         if let historySelector, HistoryTarget.selector(from: historySelector) == nil {

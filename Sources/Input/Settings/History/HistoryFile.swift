@@ -55,7 +55,8 @@ package struct HistoryFile: Sendable {
     }
 
     /// A mistyped name would add a shard: it has one row, on a day on which a longer series has none.
-    private static func refuseStrayRow(in byShard: [String: [HistoryTable.Row]], of file: SourceFile) throws(Diagnostic) {
+    private static func refuseStrayRow(in byShard: [String: [HistoryTable.Row]], of file: SourceFile) throws(Diagnostic)
+    {
         for (name, rows) in byShard.sorted(by: { $0.key < $1.key }) where rows.count == 1 && !name.isEmpty {
             let isMissedElsewhere = byShard.values.contains { others in
                 others.count > 3 && !others.contains { $0.time == rows[0].time }

@@ -63,7 +63,8 @@ struct HistoryTable {
         let numbers = HistoryNumbers(of: texts, hasSemicolons: delimiter == UInt8(ascii: ";"))
         rows = zip(body, try times(of: body)).map { row, time in
             let shard = cell(.shard, of: row).text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-            return Row(line: row[0].line, time: time, shard: shard.lowercased() == HistoryFile.total ? "" : shard, values: [:])
+            return Row(
+                line: row[0].line, time: time, shard: shard.lowercased() == HistoryFile.total ? "" : shard, values: [:])
         }
         for (column, position) in numeric { try read(column, at: position, of: body, numbers) }
     }
@@ -104,7 +105,8 @@ struct HistoryTable {
         let more = unused.count > 1 ? " and \(unused.count - 1) more" : ""
         warnings.append(
             Diagnostic(
-                at: location(first), "the unknown column \(YAMLNode.shortened(first.text))\(more)", "only known columns are read",
+                at: location(first), "the unknown column \(YAMLNode.shortened(first.text))\(more)",
+                "only known columns are read",
                 instead: "to use a column, name it memory, keys, reads or writes"))
     }
 

@@ -188,8 +188,9 @@ final class HTTPExchange {
         guard request.address.isSecure, let session = bufferevent_openssl_get_ssl(stream) else { return nil }
         let verification = SSL_get_verify_result(session)
         guard verification == X509_V_OK else {
+            let reason = String(cString: X509_verify_cert_error_string(verification))
             return HistoryError(
-                "the server's certificate is not accepted: \(String(cString: X509_verify_cert_error_string(verification))); "
+                "the server's certificate is not accepted: \(reason); "
                     + "use the host name in the certificate, and pass its CA with --history-cacert")
         }
         let codes = sequence(state: stream) { stream -> UInt? in

@@ -56,8 +56,8 @@ struct MetricExpressions {
     /// here: a pod's own label `role` replaces it.
     private var replicas: String { "(\(samples(of: "slave_info")) >= \(scraped))" }
 
-    // Each role has a query of its own. A label for it would need `or`, and VictoriaMetrics then gives a server one role
-    // for the whole time.
+    // Each role has a query of its own. A label for it would need `or`, and VictoriaMetrics then gives a server one
+    // role for the whole time.
     func onMasters(_ values: String) -> String { "\(values) unless on (\(label)) \(replicas)" }
 
     func onReplicas(_ values: String) -> String { "\(values) and on (\(label)) \(replicas)" }

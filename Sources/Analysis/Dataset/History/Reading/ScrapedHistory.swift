@@ -85,7 +85,7 @@ package struct ScrapedHistory {
         let advice =
             day.shards.count < expected
             ? "scrape every server at an address of its own, or widen --history-selector"
-            : "narrow --history-selector to one cluster, and keep the metrics redis_slave_info and redis_cluster_my_epoch"
+            : "narrow --history-selector to one cluster, and keep redis_slave_info and redis_cluster_my_epoch"
         return HistoryError("\(found), but the cluster has \(expected); \(advice)")
     }
 
@@ -128,7 +128,7 @@ package struct ScrapedHistory {
         }
         if metrics.rateMinutes > 15 {
             warnings.append(
-                "The scrapes are so rare that rates are means of \(metrics.rateMinutes) minutes, which miss shorter peaks."
+                "Scrapes are rare, so rates are means of \(metrics.rateMinutes) minutes, which miss shorter peaks."
             )
         }
         return warnings

@@ -130,7 +130,8 @@ struct ServerMetrics {
 
     private mutating func byRole(_ rate: String) throws(HistoryError) -> ByRole {
         let master = try byServer(expressions.onMasters(rate))
-        return master.peak.isEmpty ? ByRole() : ByRole(master: master, replica: try byServer(expressions.onReplicas(rate)))
+        return master.peak.isEmpty
+            ? ByRole() : ByRole(master: master, replica: try byServer(expressions.onReplicas(rate)))
     }
 
     /// The commands of the mean master in each hour, on the median day. A server that is not scraped lowers neither.
