@@ -44,9 +44,9 @@ struct HitRateCommandTests {
     }
 
     @Test(arguments: [
-        ("maxmemory=512mb", "worse hit rate 90.0 % about 80.0 % (78.0 to 82.0 %)"),
-        ("maxmemory=256mb", "worse hit rate 90.0 % at most 82.0 %"),
-        ("shards=6", "better hit rate 90.0 % about 95.0 %"),
+        ("maxmemory=512mb", "cost hit rate 90.0 % about 80.0 % (78.0 to 82.0 %)"),
+        ("maxmemory=256mb", "cost hit rate 90.0 % at most 82.0 %"),
+        ("shards=6", "better hit rate 90.0 % 90.0 to 97.0 %, perhaps 95.0 %"),
         ("maxmemory-policy=allkeys-lfu", "hit rate 90.0 % unknown"),
     ])
     func whatIfHasARow(words: String, row: String) throws {

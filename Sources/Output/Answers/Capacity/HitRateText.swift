@@ -75,8 +75,7 @@ struct HitRateText {
         }
         let estimate = Self.withMisses(hitRate, misses)
         let range = Self.range(of: forecast)
-        // With more memory than was measured, only the range is reliable.
-        if forecast.range.upperBound > curve.measured, forecast.range.upperBound >= curve.ceiling - 0.001 {
+        if Self.isRough(forecast, of: curve) {
             return "\(start) would be \(range). The trend suggests \(estimate), but that is a rough estimate."
         }
         return "\(start) would be about \(estimate). The range is \(range)."
@@ -84,6 +83,11 @@ struct HitRateText {
 
     private static func withMisses(_ hitRate: Double, _ misses: Double) -> String {
         "\(Phrase.percent(hitRate)), with \(Phrase.amount(misses >= 10 ? misses.rounded() : misses)) misses a second"
+    }
+
+    /// With more memory than was measured, the range reaches the ceiling, and only the range is reliable.
+    static func isRough(_ forecast: HitRateForecast, of curve: HitRateCurve) -> Bool {
+        forecast.range.upperBound > curve.measured + 0.001 && forecast.range.upperBound >= curve.ceiling - 0.001
     }
 
     static func range(of forecast: HitRateForecast) -> String {

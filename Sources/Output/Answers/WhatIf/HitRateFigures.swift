@@ -9,14 +9,14 @@ struct HitRateFigures {
 
     /// Nil without a measurement of this side's eviction policy.
     private let forecast: HitRateForecast?
-    private let lookups: Double
+    private let curve: HitRateCurve?
     /// The properties of the data that a measurement depends on.
     private let data: [Double?]
 
     init(_ model: CapacityModel?) {
         forecast = model?.hitRate()
         let demand = model?.demand.atNormalLoad ?? Demand()
-        lookups = demand.hitRate?.lookups ?? 0
+        curve = demand.hitRate
         data =
             [demand.keys.value.rounded(), demand.expiring, demand.lifetime, demand.server.bytesPerKey]
             + demand.values.map { $0.elements * $0.size.mean }
@@ -35,7 +35,7 @@ struct HitRateFigures {
                 differs: today.text != alternative.text, verdict: direction)
         }
         return [
-            figure("hitRate", "hit rate", Self.hitRateCell),
+            figure("hitRate", "hit rate", hitRateCell),
             figure("misses", "miss rate at the measured traffic", missesCell),
         ]
     }
@@ -52,19 +52,24 @@ struct HitRateFigures {
         return missesAfter > missesBefore ? .worse : .better
     }
 
-    private static func hitRateCell(_ forecast: HitRateForecast) -> Figure.Cell {
+    private func isRough(_ forecast: HitRateForecast) -> Bool {
+        curve.map { HitRateText.isRough(forecast, of: $0) } ?? false
+    }
+
+    private func hitRateCell(_ forecast: HitRateForecast) -> Figure.Cell {
         let range = HitRateText.range(of: forecast)
         guard let hitRate = forecast.hitRate else { return .init(text: range) }
         let isExact = forecast.range.upperBound - forecast.range.lowerBound < 0.001
-        let text = isExact ? Phrase.percent(hitRate) : "about \(Phrase.percent(hitRate)) (\(range))"
+        var text = Phrase.percent(hitRate)
+        if !isExact { text = isRough(forecast) ? "\(range), perhaps \(text)" : "about \(text) (\(range))" }
         return .init(text: text, value: hitRate.rounded(decimals: 4))
     }
 
     private func missesCell(_ forecast: HitRateForecast) -> Figure.Cell {
         func text(_ misses: Double) -> String { "\(Phrase.amount(misses >= 10 ? misses.rounded() : misses))/s" }
         guard let misses = forecast.missesPerSecond else {
-            return .init(text: "at least \(text((1 - forecast.range.upperBound) * lookups))")
+            return .init(text: "at least \(text((1 - forecast.range.upperBound) * (curve?.lookups ?? 0)))")
         }
-        return .init(text: text(misses), value: misses.rounded(decimals: 1))
+        return .init(text: (isRough(forecast) ? "perhaps " : "") + text(misses), value: misses.rounded(decimals: 1))
     }
 }
