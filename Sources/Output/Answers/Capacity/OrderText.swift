@@ -171,6 +171,10 @@ struct OrderText {
         {
             details.append("The table of sizes has the settings that go with it.")
         }
+        if purchase.today.sizes[.workerMemory] == nil, cure.addedMemory > 0 {
+            let workers = purchase.plan.model.site.isBare ? "hosts" : "workers"
+            details.append("The sizes of the \(workers) are unknown, so check that they have room for it.")
+        }
         let hasOverhead = demand.observed.servers.contains { server in
             server.clientMemory + server.linkMemory + server.scriptMemory + server.excessMemory > server.dataMemory / 2
         }

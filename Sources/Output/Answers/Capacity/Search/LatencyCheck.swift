@@ -21,6 +21,8 @@ struct LatencyCheck {
 
     /// A case is clear if one run with this much more load stays below this fraction of the targets.
     private static let clear = (load: 1.1, fraction: 0.7)
+    /// A single run may be lucky, so only this fraction of its load counts as met.
+    private static let trust = 0.95
     private static let bisections = 4
 
     init(_ plan: CapacityPlan, shouldStop: @escaping () -> Bool) {
@@ -59,14 +61,14 @@ struct LatencyCheck {
         }
         // Beyond this load, another limit is reached anyway.
         let atEnd = option.months.map { demand.largest(within: $0).requests / demand.requests }
-        var failing = min(saturating, max(planned * option.factor, atEnd ?? (demand.grows ? .infinity : 0)))
+        let otherLimit = max(planned * option.factor, atEnd ?? (demand.grows ? .infinity : 0))
+        var failing = min(saturating, otherLimit / Self.trust)
         if failing <= passing || use(at: failing) <= 1 { return .met(option) }
         for _ in 0..<Self.bisections {
             let middle = (passing + failing) / 2
             if use(at: middle) <= 1 { passing = middle } else { failing = middle }
         }
-        // A single run may be lucky.
-        return .met(option.ending(at: max(needed, 0.95 * passing), planned: planned))
+        return .met(option.ending(at: max(needed, Self.trust * passing), planned: planned))
     }
 }
 
