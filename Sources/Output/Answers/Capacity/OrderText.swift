@@ -127,7 +127,7 @@ struct OrderText {
         let cause = purchase.obstacles.first { $0.name != LimitUse.latencyName }
         guard let limit = cause ?? purchase.obstacles.first else {
             if purchase.readError != nil { return "No option could be checked, because --set can't resize this input." }
-            return "No option was found with up to \(Phrase.amount(Double(SizeBounds.shards))) shards."
+            return "No option was found that Rehearse can model. Split the workload over several clusters."
         }
         let isOfLoad = SizedResource(setting: limit) == .shards || SizedResource(setting: limit) == .workers
         if demand.hotKey > 0, isOfLoad {
@@ -143,7 +143,8 @@ struct OrderText {
             case "storage.volume", "storage.disk": "Let the server rewrite its AOF."
             default: "Remove the cause, or split the workload."
             }
-        return "No sizes help: the \(limit.subject) stays over its limit, with any number of shards. \(remedy)"
+        let state = limit.name == LimitUse.latencyName ? "is missed" : "stays over its limit"
+        return "No sizes help: even with more shards, the \(limit.subject) \(state). \(remedy)"
     }
 
     // MARK: Details

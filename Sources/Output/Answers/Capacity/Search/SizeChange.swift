@@ -100,12 +100,12 @@ struct SizeComparison {
     }
 
     private func rank(_ change: SizeChange) -> [Double] {
+        // Moving slots is work: twice as many shards must save a sixth.
+        let growth = (Double(shards(after: change)) / Double(model.shardShares.count)).squareRoot().squareRoot()
+        let memory = Double(servers(after: change)) * serverMemory(after: change) * growth
         // Replacing all workers is more work than adding some, so it must save a fifth.
         let isReplacement = SizedResource.ofWorker.contains { change.sizes[$0, default: 0] > sizes[$0, default: 0] }
-        let workers = sizes.changed(by: change.sizes).workers(measuredIn: sizes) * (isReplacement ? 1.25 : 1)
-        // So is moving slots: twice as many shards must save a sixth of the memory.
-        let growth = Double(shards(after: change)) / Double(model.shardShares.count)
-        let memory = Double(servers(after: change)) * serverMemory(after: change) * growth.squareRoot().squareRoot()
+        let workers = sizes.changed(by: change.sizes).workers(measuredIn: sizes) * (isReplacement ? 1.25 * growth : 1)
         return [cost(after: change)?.rounded(decimals: 2) ?? 0, workers, memory, Double(change.kinds.count)]
     }
 }

@@ -29,6 +29,13 @@ struct SizeSearch {
     private var today: SizeComparison { check.today }
     private var amounts: Demand { check.amounts }
 
+    /// Without a known load, nothing shows that fewer threads or cores would do.
+    private var isLoadKnown: Bool {
+        amounts.reads.value > 0 && amounts.provenance.contains { $0.path == "reads" && !$0.isGuess }
+    }
+
+    /// The most that the word `workers` takes.
+    private static let maxWorkers = 600.0
     private static let maxOptions = 3
     private static let maxFailures = 8
 
@@ -83,9 +90,6 @@ struct SizeSearch {
         let current = today.model.shardShares.count
         var changes = proposals(shards: current, evensSlots: false)
         if check.aim == .shrink {
-            // Without a known load, nothing shows that fewer threads would do.
-            let isLoadKnown =
-                amounts.provenance.contains { $0.path == "reads" && !$0.isGuess } && amounts.reads.value > 0
             for shards in Self.counts(from: 3, through: current - 1) where isLoadKnown && keepsZones(shards) {
                 changes += proposals(shards: shards, evensSlots: false)
             }
@@ -147,6 +151,12 @@ struct SizeSearch {
         let savesMemory = !keepsShards && amounts.purchasing.prices.memory != nil
         var sizes = check.aim == .shrink || savesMemory ? needs.fitted(to: today.sizes) : needs.raised
         if !keepsShards { sizes[.shards] = Double(shards) }
+        if check.aim == .shrink, isLoadKnown, let request = today.sizes[.cpuRequest], request != today.sizes[.cpuLimit]
+        {
+            // Less than half a core would slow down snapshots and resyncs beside busy neighbours.
+            let cores = max(0.5, needs.wanted[.cpuRequest] ?? request)
+            if cores <= request / 2 { sizes[.cpuRequest] = cores }
+        }
         // A pod without a request is evicted first.
         if !today.model.site.isBare, today.sizes[.memoryRequest] == nil {
             sizes[.memoryRequest] = min(
@@ -154,7 +164,7 @@ struct SizeSearch {
         }
         let room = workers.running(
             needs, sized: today.sizes.changed(by: sizes), bandwidth: amounts.hardware.workerBandwidth)
-        return room.changes.map { change in
+        return room.changes.filter { $0[.workers, default: 0] <= Self.maxWorkers }.map { change in
             SizeChange(
                 sizes: sizes.changed(by: change).changed(by: smallerWorkers(room, after: change)),
                 evensSlots: evensSlots,
@@ -167,7 +177,12 @@ struct SizeSearch {
         guard check.aim == .shrink, !workers.areShared, let current = today.sizes[.workerMemory] else { return [:] }
         let count = Int(change[.workers] ?? today.sizes[.workers] ?? 1)
         // The system needs some memory too.
-        let bytes = room.size(ofEachOf: count)[.workerMemory, default: current] + 0x1p30
-        return bytes <= current / 2 ? [.workerMemory: bytes] : [:]
+        let size = room.size(ofEachOf: count)
+        let bytes = size[.workerMemory, default: current] + 0x1p30
+        guard bytes <= current / 2 else { return [:] }
+        guard isLoadKnown, let cores = size[.workerCores], cores <= 0.75 * today.sizes[.workerCores, default: 0] else {
+            return [.workerMemory: bytes]
+        }
+        return [.workerMemory: bytes, .workerCores: cores]
     }
 }
