@@ -88,6 +88,11 @@ struct PodTableTests {
         #expect(try model.read().warnings.contains { $0.what == "the table of pods is not used" })
     }
 
+    @Test func aReplicaInACrashLoopCannotTakeOver() throws {
+        let table = Self.rows().replacing("kv-3   1/1   Running", with: "kv-3   0/1   CrashLoopBackOff")
+        #expect(try read(table, Self.nodes()).model.servers[3].health.value == .cannotTakeOver(.outOfSync))
+    }
+
     @Test func needsClusterNodes() throws {
         let error = #expect(throws: ModelError.self) { try read(Self.header + Self.rows()) }
         #expect(error?.diagnostics.first?.what == "a table of pods without CLUSTER NODES")

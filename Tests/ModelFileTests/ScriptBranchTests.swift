@@ -35,7 +35,7 @@ struct ScriptBranchTests {
     func addressesFromBranchesAreUndecided(script: String) throws {
         let model = try read(script)
         #expect(model.defect == nil)
-        #expect(model.evidence.unread.contains { $0.id == "announce" })
+        #expect(model.evidence.unread.map(\.id) == ["announce"])
     }
 
     @Test func theBranchOfOnePodDoesNotDecideForAll() throws {
@@ -43,6 +43,18 @@ struct ScriptBranchTests {
             "[ $HOSTNAME = redis-5 ] && echo cluster-replica-no-failover yes >> /tmp/r.conf\n" + Self.start)
         #expect(!model.conf.replicaNoFailover)
         #expect(!model.evidence.unreadConfiguration.isEmpty)
+    }
+
+    @Test func theSavePointsOfOnePodDoNotDecideForAll() throws {
+        let lines = Self.branches(on: "$HOSTNAME") { "echo 'save \($0 == 5 ? "\"\"" : "60 10")' >> /tmp/r.conf" }
+        let model = try read(lines + Self.start)
+        #expect(model.conf.savePoints)
+        #expect(model.evidence.unreadConfiguration.contains { $0.contains("save") })
+    }
+
+    @Test func aConditionMayAnnounceTheOwnPorts() throws {
+        let model = try read("[ -f /data/x ] && echo cluster-announce-bus-port 16379 >> /tmp/r.conf\n" + Self.start)
+        #expect(model.defect == nil && model.evidence.unread.isEmpty)
     }
 
     @Test func oneAddressForAllPodsIsStillADefect() throws {

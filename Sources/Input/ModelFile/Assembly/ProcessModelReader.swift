@@ -125,7 +125,15 @@ struct ProcessModelReader {
         }
         for case (let member, let pod?) in (listing.pods ?? []).enumerated() {
             guard let trouble = pod.trouble, !listing.members[member].flags.has(.fail) else { continue }
-            structure.uncertainties.append(.init(servers: [member], clause: "pod \(pod.name) is \(trouble)"))
+            let clause: String = "pod \(pod.name) is \(trouble)"
+            guard member >= listing.shape.masters else {
+                structure.uncertainties.append(.init(servers: [member], clause: clause))
+                continue
+            }
+            servers[member].report(.cannotTakeOver(.outOfSync), from: .server)
+            notes.warn(
+                at: listing.location, clause, "this replica is assumed to be unable to take over",
+                instead: "repair the pod, and save the table of pods again")
         }
         if !file.engineIsGiven { notes.assume("engine", file.engine.rawValue) }
         if let storage = file.storage?.value {

@@ -69,7 +69,8 @@ extension PodConfigurationReader {
         var links = ServerLinks(access: access, object: set.reference, location: location, isComplete: isComplete)
         links.hasManagedLogin = hasManagedUsers
         switch address {
-        case .podAddress, .podName: links.isDirect = true
+        // Ports that a script chooses in branches have a doubt of their own.
+        case .podAddress, .podName: links.isDirect = !self.notes.unread.contains { $0.item.id == "announce" }
         case .workerAddress, .fixed: break
         }
         // Each pair of StatefulSets is checked, so the cost grows with the square of their number.

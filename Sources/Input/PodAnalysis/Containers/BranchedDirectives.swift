@@ -28,11 +28,12 @@ struct BranchedDirectives {
     static let addressDirectives: [String] = [
         "cluster-announce-ip", "cluster-announce-port", "cluster-announce-tls-port", "cluster-announce-bus-port",
     ]
-    /// Several lines of these add up, or other readers need to see them in any branch.
+    /// Other readers need to see these in any branch.
     private static let exempt: Set<String> = [
-        "save", "user", "rename-command", "loadmodule", "include", "client-output-buffer-limit", "replicaof", "slaveof",
-        "cluster-enabled",
+        "user", "rename-command", "loadmodule", "include", "replicaof", "slaveof", "cluster-enabled",
     ]
+    /// Several lines of these add up, so different lines are no conflict.
+    private static let additive: Set<String> = ["save", "client-output-buffer-limit"]
     private static let maxTracedPods: Int = 12
 
     /// - Parameters:
@@ -63,10 +64,10 @@ struct BranchedDirectives {
     /// Branches that depend on the pod's name. A value that is computed from the name is already marked as unknown.
     private mutating func addDifferences(between pods: [Values], common: Values) {
         for name in common.byName.keys.sorted() where common.byName[name]?.last.map({ ShellText.isKnown($0) }) == true {
-            let values: [String?] = pods.map { $0.byName[name]?.last }
+            let values: [String?] = pods.map { $0.value(of: name) }
             guard Set(values).count > 1 else { continue }
             let usual: String?? = values.first { value in 2 * values.count { $0 == value } >= values.count }
-            add(name, values.compactMap(\.self), usual: usual ?? nil)
+            add(name, values.compactMap(\.self), usual: usual ?? nil, common)
         }
     }
 
@@ -88,11 +89,16 @@ struct BranchedDirectives {
             guard common.byName[name]?.last.map({ ShellText.isKnown($0) }) == true else { continue }
             // An address under a condition is meant for some of the pods, unless every branch has it.
             let isAddressOfSome = Self.addressDirectives.contains(name) && branchValues.count == 1
-            if Set(values).count > 1 || isAddressOfSome { add(name, values, usual: values.first) }
+            let isConflict = Set(values).count > 1 && !Self.additive.contains(name)
+            if isConflict || isAddressOfSome { add(name, values, usual: values.first, common) }
         }
     }
 
-    private mutating func add(_ name: String, _ values: [String], usual: String?) {
+    private mutating func add(_ name: String, _ values: [String], usual: String?, _ common: Values) {
+        // To announce the port that the server listens on changes nothing.
+        let port: Int = common.value(of: "port").flatMap { UInt16($0) }.map(Int.init) ?? RedisConf().port
+        let ownPorts: [String: Int] = ["cluster-announce-port": port, "cluster-announce-bus-port": port + 10_000]
+        if let own = ownPorts[name], values.allSatisfy({ $0 == "\(own)" }) { return }
         guard !Self.exempt.contains(name), !contains(name), RedisDirective.named(name) != nil else { return }
         entries.append(Entry(name: name, values: values, usualValue: usual))
     }
@@ -106,6 +112,12 @@ struct BranchedDirectives {
         init(_ start: ServerStart, _ server: ServerVersion) {
             add(start.written?.lines.map(\.text) ?? [])
             add(ServerCommandLine.lines(of: start.options, hasFile: start.file != nil, for: server))
+        }
+
+        /// An empty line of an additive directive discards the earlier ones.
+        func value(of name: String) -> String? {
+            guard BranchedDirectives.additive.contains(name), let lines = byName[name] else { return byName[name]?.last }
+            return lines.reversed().prefix { !$0.isEmpty }.reversed().joined(separator: " ")
         }
 
         mutating func add(_ lines: [String]) {

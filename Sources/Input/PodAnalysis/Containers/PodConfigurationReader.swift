@@ -198,6 +198,7 @@ package struct PodConfigurationReader {
         !written.unsupportedEdits.isEmpty || written.hasConditionalEdits
             || written.conditionalLines.contains { line in
                 let name = line.split(whereSeparator: \.isWhitespace).first?.lowercased() ?? ""
+                guard !branches.contains(name) else { return false }
                 return name == "include" || RedisDirectives.find(name, engine)?.isHostSpecific == false
             }
     }

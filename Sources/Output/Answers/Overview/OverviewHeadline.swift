@@ -185,7 +185,7 @@ struct OverviewHeadline {
         if result.obstacle == .filesLost { return "a server comes back with a new node ID, and does not rejoin" }
         if let harm = event.verdict.harm {
             if harm == .noRecovery, result.isDown { return nil }
-            return failure(event, harm)
+            return harmsBySubject(of: event) ?? failure(event, harm)
         }
         if case .scenario(let fault) = result.faults[0], let harm = state.harm(during: fault) {
             return "meanwhile \(harm.phrase)"
@@ -200,6 +200,20 @@ struct OverviewHeadline {
         let minute: Double = 60e9
         guard let restored = result.restoredAfter, restored > minute, event.isLasting else { return nil }
         return "its pods are back in sync after \(Phrase.workingTime(restored))"
+    }
+
+    /// Names the workers or zones of each harm, if the event's losses are fatal for different reasons; otherwise nil.
+    private func harmsBySubject(of event: OverviewEvent) -> String? {
+        guard state.situations.isKnown, event.kind == .loseWorker || event.kind == .loseZone else { return nil }
+        let results: [FaultResult] = study.results[event.kind] ?? []
+        let clauses: [String] = Harm.allCases.compactMap { harm in
+            let names = results.filter { $0.verdict.harm == harm }.flatMap(\.faults).compactMap(state.subject)
+                .filter(event.subjects.contains)
+            guard let first = names.first else { return nil }
+            let subject = names.count > 2 ? "\(first) or \(names.count - 1) others" : Phrase.list(names, "or")
+            return "without \(subject), \(harm.phrase)"
+        }
+        return clauses.count > 1 ? clauses.joined(separator: "; ") : nil
     }
 
     /// The text of an extra line for a kind of event whose verdict the simulated events don't show: it was interrupted,

@@ -41,7 +41,7 @@ struct WhatIfHeadline {
         if alternative.events.count == 1, let event = events.first {
             let costs = clauses(.worse, in: cluster, includesEvents: false)
             let effect = "with \(change), \(Self.clause(aboutEvent: event, baseline: alternative.baseline))"
-            if costs.isEmpty { return effect }
+            if costs.isEmpty { return effect + (cluster.unknown?.isEmpty == false ? ", as far as is known" : "") }
             let conjunction = event.verdict == .worse ? "and" : "but"
             return "\(effect), \(conjunction) \(Phrase.list(costs))"
         }

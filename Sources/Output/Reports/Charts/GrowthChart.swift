@@ -12,6 +12,9 @@ struct GrowthChart {
         }
     }
 
+    /// Different hues, none of which is that of a verdict.
+    private static let inks: [Chart.Ink] = [.first, .fourth, .fifth, .sixth]
+
     /// Sorted by the time at which each resource is full.
     private let curves: [Curve]
     private let calendar: PlanCalendar
@@ -38,7 +41,7 @@ struct GrowthChart {
             return Curve(size: size, points: points)
         }
         let sorted = all.sorted { ($0.size.months ?? .infinity) < ($1.size.months ?? .infinity) }
-        curves = Array(sorted.prefix(Chart.Ink.impartial.count))
+        curves = Array(sorted.prefix(Self.inks.count))
     }
 
     /// Whether nothing grows towards a known limit.
@@ -47,7 +50,7 @@ struct GrowthChart {
     /// - Parameter limit: the first limit, whose date is marked.
     func markup(marking limit: CapacityLimit?) -> String {
         guard let first = curves.first, let span = first.points.last?.months else { return "" }
-        let shown = Array(zip(curves, Chart.Ink.impartial))
+        let shown = Array(zip(curves, Self.inks))
         // The top edge as a multiple of the limit: 40 % above the limit, or above today's highest use.
         let top: Double = 1.4 * curves.map { $0.line(\.use)[0].y }.reduce(1, max)
         var chart = LineChart(title: "Use over time", end: Chart.Point(span, top))
@@ -58,8 +61,10 @@ struct GrowthChart {
         // On a taller scale, the line at 50 % would be too close to the limit's.
         if top < 4 { chart.horizontalRules.append(LineChart.Mark(at: 0.5, text: "50 %")) }
         if let months = limit?.months, months > 0 {
+            // Latency has no line here, because it has a chart of its own.
+            let name: String = limit?.name == LatencyChart.limitName ? "latency goal" : "first limit"
             chart.verticalRules.append(
-                LineChart.Mark(at: months, text: "first limit: \(calendar.label(months))", tone: .down))
+                LineChart.Mark(at: months, text: "\(name): \(calendar.label(months))", tone: .down))
         }
         if let plannedMonths {
             chart.verticalRules.append(

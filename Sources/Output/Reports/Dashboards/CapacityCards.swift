@@ -6,7 +6,7 @@ import Wording
 struct CapacityCards {
     let result: CapacityResult
 
-    private static let maxLimits: Int = 5
+    private static let maxLimits: Int = 6
     private static let maxShards: Int = 6
     private static let mebibyte: Double = 1_048_576
 
@@ -22,7 +22,7 @@ struct CapacityCards {
             (index == 0 ? "Recommended" : "Alternative", option)
         }
         if let smaller = order.smaller { named.append(("Would be enough", smaller)) }
-        guard !named.isEmpty else { return Card("The basis of this answer", order.details.map(Markup.note)) }
+        guard !named.isEmpty else { return Card("The basis of this answer", [Self.note(order.details)]) }
         let items = named.map { label, option in
             // The order's details say whether the first option holds with a zone lost, and on which condition.
             var option: CapacityCure = option
@@ -36,7 +36,15 @@ struct CapacityCards {
         let title: String = order.outcome == .needed ? "The order" : "Options for later"
         return Card(
             order.smaller == nil ? title : "A smaller cluster",
-            [Markup.element("ul", class: "options", items), Markup.note(order.details.joined(separator: " "))])
+            [Markup.element("ul", class: "options", items), Self.note(order.details)])
+    }
+
+    /// A flag is marked as code, which is never broken across lines.
+    private static func note(_ sentences: [String]) -> String {
+        let words = sentences.flatMap { $0.split(separator: " ") }.map { word in
+            word.hasPrefix("--") ? Markup.text("code", String(word)) : Markup.escaped(String(word))
+        }
+        return Markup.group("p", class: "muted", [words.joined(separator: " ")])
     }
 
     /// The sizes that are too small, for a result without an order.
@@ -79,7 +87,10 @@ struct CapacityCards {
                 marks: [.bar(used)],
                 detail: limit.exceeded && !isEviction ? "" : "\(isEviction ? "evicts" : "reached") \(when)")
         }
-        let note = "A full bar is the workload that reaches the limit."
+        let isRed: Bool = plannedMonths > 0 && rows.contains { $0.tone == .down }
+        let note: String =
+            "A full bar is the workload that reaches the limit."
+            + (isRed ? " Red limits are reached within \(Phrase.months(plannedMonths))." : "")
         return Card("The nearest limits", width: .half, [BarChart(rows: rows, note: note, end: 1).markup])
     }
 

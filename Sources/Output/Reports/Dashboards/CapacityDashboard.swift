@@ -90,8 +90,21 @@ struct CapacityDashboard {
         let requests: Double = (demand.readsPerSecond + demand.writesPerSecond) * (demand.peak ?? 1)
         let meaning: String = "requests a second \(demand.peak == nil ? "today" : "at today's peak")"
         return tiles + [costTile(of: option ?? result.order?.smaller)].compactMap(\.self) + [
-            Tile(Phrase.amount(requests), "\(meaning), on \(Phrase.amount(demand.keys)) keys")
+            Tile(Phrase.amount(requests), "\(meaning), on \(Phrase.amount(demand.keys)) keys\(growthClause)")
         ]
+    }
+
+    /// The growth of the requests and of the keys in the planning period; empty if there is none.
+    private var growthClause: String {
+        guard let later = result.later else { return "" }
+        let demand = result.demand
+        let requestsLater: Double = (later.readsPerSecond ?? 0) + (later.writesPerSecond ?? 0)
+        let factors: [(String, Double)] = [
+            ("requests", requestsLater / (demand.readsPerSecond + demand.writesPerSecond)),
+            ("keys", (later.keys ?? 0) / demand.keys),
+        ]
+        let parts: [String] = factors.filter { $1.isFinite && $1 > 1.01 }.map { "\($0) +\(Phrase.use($1 - 1))" }
+        return parts.isEmpty ? "" : ". In \(Phrase.months(later.months)): \(parts.joined(separator: ", "))"
     }
 
     /// Nil without prices.

@@ -176,6 +176,9 @@ enum Stylesheet {
         .plot em{position:relative;z-index:1;font-style:normal;background:var(--panel)}
         .plot polyline{fill:none;stroke:var(--ink);stroke-width:3;vector-effect:non-scaling-stroke}
         .plot polyline:nth-of-type(even){stroke-dasharray:8 4}
+        .lines+.legend li::before{height:3px;vertical-align:middle;width:1.25rem}
+        .lines+.legend li:nth-child(even)::before{background:repeating-linear-gradient(90deg,var(--ink) 0 8px,\
+        transparent 8px 12px)}
         .plot polygon{fill:var(--first);opacity:.13}.plot rect{fill:var(--alert);opacity:.1}
         .plot span{width:100%;color:var(--tone);border-bottom:1px dashed}.plot span.down{border-bottom:2px solid}
         .plot i{position:relative;z-index:1;font-style:normal;padding-right:.2rem;\
