@@ -116,7 +116,9 @@ struct BranchedDirectives {
 
         /// An empty line of an additive directive discards the earlier ones.
         func value(of name: String) -> String? {
-            guard BranchedDirectives.additive.contains(name), let lines = byName[name] else { return byName[name]?.last }
+            guard BranchedDirectives.additive.contains(name), let lines = byName[name] else {
+                return byName[name]?.last
+            }
             return lines.reversed().prefix { !$0.isEmpty }.reversed().joined(separator: " ")
         }
 
