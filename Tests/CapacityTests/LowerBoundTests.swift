@@ -59,6 +59,27 @@ struct LowerBoundTests {
         #expect(try small.violation()?.capacity == 41e6 && small.violation("maxmemory=500mb") == nil)
     }
 
+    @Test("Trouble in the first of two replies counts too")
+    func firstReply() throws {
+        let cluster = try TroubledCluster(readings: Self.full(of: "mem_clients_normal"), [:])
+        #expect(try cluster.violation()?.subject.contains("mem_clients_normal") == true)
+    }
+
+    @Test("With other threads, only the time in commands proves that the main thread is full")
+    func otherThreads() throws {
+        let publishing = ["used_cpu_user": "65", "cmdstat_publish": "calls=900,usec=9600000"]
+        #expect(try TroubledCluster(readings: [:], publishing).violation()?.name == LimitUse.threadName)
+        let unclear = try TroubledCluster(readings: [:], ["used_cpu_user": "65"])
+        #expect(try unclear.capacity().demand.openGaps == [.replies] && unclear.violation() == nil)
+    }
+
+    @Test("Slow calls in the past get a warning, and are no limit")
+    func pastCommands() throws {
+        let cluster = try TroubledCluster(readings: ["cmdstat_del": "calls=9,usec=72000000,usec_per_call=8000000"])
+        #expect(try cluster.violation() == nil)
+        #expect(try cluster.loaded().warnings.contains { "\($0)".contains("DEL has taken") })
+    }
+
     @Test func residentMemory() throws {
         let cluster = try TroubledCluster(readings: ["used_memory_rss": "4200000000"])
         #expect(try cluster.violation()?.subject.contains("used_memory_rss") == true)

@@ -78,7 +78,8 @@ struct PastedReplyTests {
 
     @Test(arguments: [
         "web-0  250m  80Mi\n", "# Modules\nmodule:name=search,ver=1\n",
-        "used_memory:90000000\nid=3 addr=10.0.0.1:50000 fd=8\n",
+        "used_memory:90000000\nid=3 addr=10.0.0.1:50000 fd=8\n", "errorstat_OOM:count=7\n",
+        "1) 1) (integer) 4\n   2) (integer) 1790000000\n", "# Persistence\nrdb_last_bgsave_status:ok\n",
     ])
     func unusedReplies(text: String) throws {
         #expect(try TroubledCluster(text).loaded().warnings.contains { "\($0)".contains("is not used") })

@@ -6,10 +6,13 @@ extension Demand {
     package var missingMeasurements: String? {
         let gaps = openGaps
         guard !gaps.isEmpty else { return nil }
+        let measuring = "pass INFO all of each master twice, a few seconds apart, or use --from"
         let advice =
-            gaps == [.shards]
-            ? "measure again when all of them answer"
-            : "pass INFO all of each master twice, a few seconds apart, or use --from"
+            switch gaps {
+            case [.shards]: "measure again when all of them answer"
+            case [.replies]: "\(measuring); with I/O threads, set demand.server.requestTime from a load test"
+            default: measuring
+            }
         let clauses = gaps.map { gap in history == nil ? gap.clause : gap.clauseWithHistory }
         return clauses.joined(separator: ", and ") + " (\(advice))"
     }
@@ -30,7 +33,7 @@ extension Demand.Gap {
         case .keys: "the replies don't show the keys and how many of them expire"
         case .valueSizes: "the replies count the keys, but don't show their memory"
         case .requests: "the replies don't show the requests per second"
-        case .replies: "a master has a high load, but its CPU time is unknown"
+        case .replies: "a server has a high load, but the CPU time of its main thread is unknown"
         case .shards: "some masters did not answer"
         }
     }

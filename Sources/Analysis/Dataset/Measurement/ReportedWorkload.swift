@@ -19,6 +19,7 @@ extension WorkloadMeasurement {
             samples, shardCount: saved.shardCount, version: model.engine.version,
             source: "INFO of the servers\(coverage)", directives: directives)
         isBrief = true
+        replicasPerShard = (0..<model.shape.masters).map { model.shape.replicas(of: $0).count }.max() ?? 1
         let failures = saved.replies.filter { $0.report.error != nil }
         missesShards = masters < saved.shardCount && !failures.isEmpty
         fullServers = failures.filter { $0.report.error?.contains(Self.tooManyClients) == true }

@@ -57,6 +57,22 @@ struct ServerObservation {
         readThread()
     }
 
+    /// Keeps the higher of its own amounts and those of another reply of the same server.
+    mutating func include(_ other: ServerObservation) {
+        let amounts: [WritableKeyPath<Demand.ObservedServer, Double>] = [
+            \.dataMemory, \.usedMemory, \.clientMemory, \.linkMemory, \.scriptMemory, \.otherMemory, \.bufferMemory,
+            \.residentMemory, \.excessMemory, \.connections,
+        ]
+        for amount in amounts {
+            observed[keyPath: amount] = max(observed[keyPath: amount], other.observed[keyPath: amount])
+        }
+        if observed.maxMemory == 0 { observed.maxMemory = other.observed.maxMemory }
+        if observed.maxClients == 0 { observed.maxClients = other.observed.maxClients }
+        for flag in [\Demand.ObservedServer.refusesWrites, \.refusesClients, \.evicts] {
+            observed[keyPath: flag] = observed[keyPath: flag] || other.observed[keyPath: flag]
+        }
+    }
+
     /// Whether it shows anything that the totals of a workload don't.
     var isNotable: Bool {
         let amounts = [

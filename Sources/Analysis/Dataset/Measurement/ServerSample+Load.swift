@@ -62,16 +62,28 @@ extension ServerSample {
         return (sinceStart, now < 0.9 * mean ? now / mean : 1)
     }
 
-    /// The CPU time of the main thread per second, as far as it is known.
-    var cores: Double? {
+    /// The CPU time per second that the replies show, which may include that of other threads.
+    private var reportedCores: Double? {
         var cores = threadSeconds.map { $0 / seconds }
         if cores == nil, let (sample, factor) = costs {
             cores = (sample.threadSeconds ?? CommandTimes(sample).totalSeconds) / sample.seconds * factor
         }
         if seconds == 0, let ofPod = after.amount(ServerReport.ToolField.podCores) { cores = max(cores ?? 0, ofPod) }
-        // The time of other threads may be included, and the main thread spins while it waits for I/O threads.
-        let isInDoubt = after["io_threads_active"] == "1" || (cores ?? 0) > 1.05
-        return cores.map { min($0, isInDoubt ? 0.9 : 1) }
+        return cores
+    }
+
+    /// It may be saturated, but the time of other threads is included, or the main thread spins for I/O threads.
+    var isThreadInDoubt: Bool {
+        guard let reportedCores else { return false }
+        return reportedCores > (after["io_threads_active"] == "1" ? 0.95 : 1.05)
+    }
+
+    /// The CPU time of the main thread per second, as far as it is known.
+    var cores: Double? {
+        guard isThreadInDoubt else { return reportedCores.map { min($0, 1) } }
+        // Commands run only on the main thread, which needs at least 5 % more to receive and answer them.
+        let ofCommands = costs.map { CommandTimes($0.sample).totalSeconds / $0.sample.seconds * $0.factor } ?? 0
+        return min(1, max(0.9, 1.05 * ofCommands))
     }
 
     /// Whether it has served requests, at whatever rate.

@@ -73,6 +73,16 @@ package struct ServerSample: Sendable {
 
     func increase(_ name: String) -> Double? { seconds > 0 ? Self.increase(of: name, from: before, to: after) : nil }
 
+    /// The server at its earlier reply; nil if it has restarted since.
+    var atStart: ServerSample? {
+        guard before["run_id"] == after["run_id"] else { return nil }
+        var sample = ServerSample(before: before, after: before, isMaster: isMaster)
+        sample.name = name
+        sample.listsAllKeys = listsAllKeys
+        sample.isMemoryEstimated = isMemoryEstimated
+        return sample
+    }
+
     /// Whether a counter is higher in the later reply, even if the time between the replies is unknown.
     func hasRisen(_ counter: (InfoReply) -> Double?) -> Bool {
         // A line of errorstats appears only with its first error.

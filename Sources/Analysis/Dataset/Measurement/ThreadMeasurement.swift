@@ -68,7 +68,7 @@ struct ThreadMeasurement {
 
     /// The masters whose counters show the cost of their current load.
     private let masters: [Master]
-    /// All masters that count their commands, whether between two replies or since their start.
+    /// The masters whose slow commands are known.
     private let counting: [Master]
 
     /// Fewer calls give no reliable mean.
@@ -82,7 +82,9 @@ struct ThreadMeasurement {
     init(masters samples: [ServerSample]) {
         let watched = samples.filter(\.hasCommandRates).map(Master.init)
         let others = samples.filter { !$0.hasCommandRates }
-        counting = watched + others.map(\.sinceStart).filter(\.hasCommandRates).map(Master.init)
+        // Slow calls since the start may be long past, unless the server is still busy.
+        let busy = others.filter { $0.costs != nil && ($0.cores ?? 0) >= 0.5 }
+        counting = watched + busy.map(\.sinceStart).filter(\.hasCommandRates).map(Master.init)
         // Over a server's whole life, idle time weighs too much unless its mean load is high.
         let sinceStart = others.compactMap(\.costs?.sample).filter { $0.hasCommandRates && $0.threadSeconds != nil }
             .map(Master.init).filter { $0.requests >= Self.minRate * $0.sample.seconds }
@@ -102,7 +104,7 @@ struct ThreadMeasurement {
         let unit = unitSeconds
         let commandTime = sum(\.times.quickSeconds) / requests + unit * EventLoopCosts.dispatch
         draft.setMeasured("server.commandTime", \.server.commandTime, commandTime, .seconds)
-        guard masters.allSatisfy({ $0.sample.threadSeconds != nil }) else { return }
+        guard masters.allSatisfy({ $0.sample.threadSeconds != nil && !$0.sample.isThreadInDoubt }) else { return }
         // A script's commands count as a pipeline too. Reads beyond one for each request belong to PINGs and to large
         // requests, and are shared among the round trips.
         let trips = max(1, sum { min($0.socketReads, $0.requests) })

@@ -59,10 +59,15 @@ extension WorkloadMeasurement {
         let demand = draft.demand
         // If the user's description of unknown keys explains less memory than was measured, the rest is no less real.
         let keepsMemory = hasEstimatedKeys && draft.isSet("keySize", "values")
-        let observations = servers.map { server in
+        func observation(of server: ServerSample) -> ServerObservation {
             let data = keepsMemory ? 0 : ShardSize(server, among: shardCount, values: values).memory
             return ServerObservation(
                 server, data: data, fragmentation: demand.server.fragmentation, directives: directives)
+        }
+        let observations = servers.map { server in
+            var worst = observation(of: server)
+            if let earlier = server.atStart { worst.include(observation(of: earlier)) }
+            return worst
         }
         var indices = Set(observations.indices.filter { observations[$0].isNotable })
         for amount in [\Demand.ObservedServer.residentMemory, \.connections] {
@@ -88,9 +93,17 @@ extension WorkloadMeasurement {
             let ofReplica = shards.firstIndex { $0.firstSlot != nil && $0.firstSlot == server.firstSlot }
             observed.shard = shardIndices.firstIndex(of: index) ?? ofReplica
         }
-        // The reads of replicas are not kept by shard, so a replica's CPU time is taken to stay as it is.
-        guard observed.cores > 0, server.isMaster else { return observed }
+        guard observed.cores > 0 else { return observed }
         let own = ShardTraffic(server)
+        guard server.isMaster else {
+            // The workload spreads the reads of all replicas, so this is the part of them that it gives this one.
+            let reads = servers.filter { !$0.isMaster }.reduce(0) { $0 + ShardTraffic($1).reads }
+            let replicas = servers.compactMap { $0.after.amount("connected_slaves") }.reduce(
+                Double(replicasPerShard), max)
+            let factor = observed.shard.map { demand.shards[$0].reads } ?? 1
+            observed.requests = min(own.reads, factor * reads / Double(shardCount) / max(1, replicas))
+            return observed
+        }
         // The workload divides the writes by their bytes, which may give this server fewer than it has.
         let writes = observed.shard.map { demand.shards[$0].writes * measuredWrites / Double(shardCount) }
         observed.requests = own.reads + min(own.writes, writes ?? own.writes)
@@ -114,7 +127,7 @@ extension WorkloadMeasurement {
         if (unknown.count == masters.count && !isTyped) || unknown.contains(where: { ($0.cores ?? 0) >= 0.1 }) {
             gaps.append(.requests)
         }
-        if limitUnmeasuredCosts(&draft) { gaps.append(.replies) }
+        if limitUnmeasuredCosts(&draft) || servers.contains(where: \.isThreadInDoubt) { gaps.append(.replies) }
         if missesShards { gaps.append(.shards) }
         draft.observed.gaps = gaps
     }

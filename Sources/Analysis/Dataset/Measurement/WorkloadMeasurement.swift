@@ -23,6 +23,8 @@ package struct WorkloadMeasurement {
     private let traffic: [ShardTraffic]
     /// The servers were watched only for a moment, which can't show that nothing is ever written.
     var isBrief: Bool = false
+    /// The most replicas of any shard, for masters that don't report theirs.
+    var replicasPerShard: Int = 1
     /// Some masters were asked, and did not answer.
     package var missesShards: Bool = false
     /// The servers that refused the connection with `tooManyClients`.

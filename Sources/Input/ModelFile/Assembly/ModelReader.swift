@@ -1,6 +1,7 @@
 import InputFields
 import Manifests
 package import ModelSources
+import RedisCluster
 import RedisText
 package import SavedText
 import Settings
@@ -58,7 +59,9 @@ package enum ModelReader {
         loaded.demand = demand?.advanced(to: input.today)
         let replies = WorkloadReplies(directory, model: loaded.model, isResized: file.isResized)
         loaded.warnings += replies.warnings
-        if input.isForSizing, let warning = replies.precedenceWarning { loaded.warnings.append(warning) }
+        if input.isForSizing {
+            loaded.warnings += replies.sizingWarnings(nodeTimeout: Double(loaded.model.conf.nodeTimeout) / 1000)
+        }
         // The workload is measured later. Other commands than sizing keep their assumptions about an unknown dataset.
         if replies.showsData || (input.isForSizing && !replies.replies.isEmpty) {
             loaded.workloadReplies = replies

@@ -58,7 +58,16 @@ package struct WorkloadReplies: Sendable {
             !report.isForAllServers && !(supplementsFile && report.isDocument && report.earlierInfo.isEmpty)
         }
         for report in reports where report.info[ToolField.podMemory] == nil { add(report, at: place(report)) }
-        addPods(reports.filter { $0.info[ToolField.podMemory] != nil }, of: model, place: place)
+        let rows = reports.filter { $0.info[ToolField.podMemory] != nil }
+        if model.kubernetes != nil {
+            addPods(rows, named: (0..<model.shape.nodes).map { model.name(ofProcess: $0) }, place: place)
+        } else {
+            // A pasted table of pods may name the members of the listing.
+            let names: [String?] = listing?.pods?.map { $0?.name } ?? []
+            addPods(rows, named: names.compactMap(\.self)) { row in
+                names.firstIndex(of: row.pod).map { Place($0, shape, state) }
+            }
+        }
         if isResized, listing == nil {
             let masters = Set(replies.filter { $0.report.isMaster == true }.map { $0.report.info["run_id"] })
             shardCount = max(3, masters.count)
@@ -79,6 +88,7 @@ package struct WorkloadReplies: Sendable {
         }
         warnOfBigKeys(in: report)
         if !report.isDocument, report.error == nil, report.info.keys.allSatisfy({ $0 == "cluster_enabled" }) {
+            guard report.unusedReplies.isEmpty else { return }
             warn(at: report.location, "this reply is not used", "it shows neither data nor load nor health")
         } else if !report.isLoading {
             replies.append(Reply(report: report, place: place))
@@ -91,9 +101,8 @@ package struct WorkloadReplies: Sendable {
     }
 
     /// Adds the rows of `kubectl top pods` that are about servers. Of a pod's containers, the largest is the server.
-    private mutating func addPods(_ rows: [ServerReport], of model: SystemModel, place: (ServerReport) -> Place?) {
+    private mutating func addPods(_ rows: [ServerReport], named pods: [String], place: (ServerReport) -> Place?) {
         func memory(_ row: ServerReport) -> Double { row.info[ToolField.podMemory].flatMap { Double($0) } ?? 0 }
-        let pods = model.kubernetes == nil ? [] : (0..<model.shape.nodes).map { model.name(ofProcess: $0) }
         let count = replies.count
         for pod in pods {
             let rowsOfPod = rows.filter { $0.pod?.split(separator: " ").contains(pod[...]) == true }
@@ -135,12 +144,60 @@ package struct WorkloadReplies: Sendable {
         }
     }
 
-    /// The warning for sizing if a file's workload takes the place of pasted replies.
-    var precedenceWarning: Diagnostic? {
-        guard supplementsFile, let pasted = replies.first(where: { !$0.report.isDocument }) else { return nil }
-        return Diagnostic(
-            at: pasted.report.location, "these replies are used only if they show that a limit is exceeded",
-            "a workload file states the keys and the requests", instead: "to size for the replies, leave that file out")
+    /// The warnings about replies that may matter for the sizes, but don't change them.
+    func sizingWarnings(nodeTimeout: Double) -> [Diagnostic] {
+        var warnings: [Diagnostic] = []
+        var known: Set<String> = []
+        let pasted = replies.map(\.report).filter { !$0.isDocument }
+        if supplementsFile, let first = pasted.first {
+            warnings.append(
+                Diagnostic(
+                    at: first.location, "these replies are used only if they show that a limit is exceeded",
+                    "a workload file states the keys and the requests",
+                    instead: "to size for the replies, leave that file out"))
+        }
+        for report in pasted {
+            for (what, why) in report.doubts(nodeTimeout: nodeTimeout) where known.insert(what).inserted {
+                warnings.append(
+                    Diagnostic(
+                        at: report.location, what, why,
+                        instead: "pass INFO all of each server twice, each below a line such as # INFO of HOST:PORT"))
+            }
+        }
+        return warnings
+    }
+}
+
+extension ServerReport {
+    /// Signs of trouble in the past, which prove nothing about now.
+    fileprivate func doubts(nodeTimeout: Double) -> [(what: String, why: String)] {
+        let reply = InfoReply(fields: info)
+        var doubts: [(what: String, why: String)] = []
+        let counters = [
+            ("errorstat_OOM", reply.part("count", of: "errorstat_OOM"), "used_memory"),
+            ("rejected_connections", reply.number("rejected_connections"), "connected_clients"),
+        ]
+        let isNameless = address == nil && info["run_id"] == nil
+        for (name, count, gauge) in counters where (count ?? 0) > 0 && isNameless && info[gauge] == nil {
+            doubts.append(("\(name) is not used", "the reply does not name its server, so a rise can't be seen"))
+        }
+        for name in info.keys.sorted() where name.hasPrefix("cmdstat_") {
+            guard let mean = reply.part("usec_per_call", of: name), mean / 1e6 > nodeTimeout else { continue }
+            let command = YAMLNode.shortened(name.dropFirst("cmdstat_".count).uppercased())
+            let why = "each such call causes a failover, but only calls between two replies count as a limit"
+            doubts.append(("\(command) has taken longer than the node timeout", why))
+        }
+        let copied = ["rdb_last_cow_size", "aof_last_cow_size"].compactMap(reply.number).max() ?? 0
+        if copied > max(0x1p28, (reply.number("used_memory_rss") ?? 0) / 2), copied < 1e18 {
+            let why = "the memory of a fork is forecast from the current writes, which may be fewer"
+            doubts.append(("the last fork copied \(Phrase.bytes(copied))", why))
+        }
+        let prefixes = ["used_", "db", "connected_", "total_", "instantaneous_", "cmdstat_", "tool_", "redis_", "role"]
+        let isUseful = info.keys.contains { name in prefixes.contains(where: name.hasPrefix) }
+        if doubts.isEmpty, error == nil, !isUseful, info["errorstat_OOM"] == nil {
+            doubts.append(("this reply is not used for the sizes", "it shows neither data nor load"))
+        }
+        return doubts
     }
 }
 

@@ -79,7 +79,12 @@ struct PastedReplies {
             let index = currentReport(beginsAnother: true)
             reports[index].error = line
             isClosed = true
-        } else if let name = ToolOutput.unusedReply(words) {
+        } else if let name = ToolOutput.unusedReply(words, hasMemoryStats: hasMemoryStats) {
+            // The others are refused with a hint of their own if nothing else is in their file.
+            if name.hasPrefix("SLOWLOG") || name.hasSuffix("DOCTOR") {
+                isRecognized = true
+                if reports.isEmpty { _ = currentReport(beginsAnother: false) }
+            }
             if !unused.contains(where: { $0.name == name }) { unused.append(.init(name: name, location: location)) }
         } else {
             otherWords[reports.count - 1, default: []] += LatencyHistogramReply.words(inLine: line[...])

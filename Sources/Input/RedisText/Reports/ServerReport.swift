@@ -59,7 +59,8 @@ package struct ServerReport: Sendable {
         "sync_full", "used_cpu_user_main_thread", "used_cpu_sys_main_thread", "total_commands_processed",
         "total_reads_processed", "eventloop_cycles", "eventloop_duration_sum", "eventloop_duration_cmd_sum",
         "maxclients", "cluster_connections", "rejected_connections", "errorstat_OOM", "total_system_memory",
-        "keyspace_hits", "keyspace_misses", "io_threads_active", "mem_replica_full_sync_buffer",
+        "keyspace_hits", "keyspace_misses", "io_threads_active", "mem_replica_full_sync_buffer", "rdb_last_cow_size",
+        "aof_last_cow_size",
     ]
 
     private static let commandFieldPrefixes = [

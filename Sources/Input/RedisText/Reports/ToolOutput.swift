@@ -71,14 +71,16 @@ enum ToolOutput {
     }
 
     /// The command whose output the line is from, if Rehearse has no use for that output.
-    static func unusedReply(_ words: [Substring]) -> String? {
+    static func unusedReply(_ words: [Substring], hasMemoryStats: Bool) -> String? {
         guard let first = words.first else { return nil }
         if first.hasPrefix("id="), words.dropFirst().first?.hasPrefix("addr=") == true { return "CLIENT LIST" }
         if first.hasPrefix("cluster_state:") { return "CLUSTER INFO" }
         if words.prefix(2).contains("Sam,") { return "MEMORY DOCTOR" }
         if first == "Dave," { return "LATENCY DOCTOR" }
         if first == "NAME", words.contains("CPU%") || words.contains("CPU(%)") { return "kubectl top nodes" }
-        return words.starts(with: ["1)", "1)", "(integer)"]) ? "SLOWLOG or CLUSTER SLOTS" : nil
+        // The second element of each entry is a Unix time.
+        let isTime = words.count == 3 && words.starts(with: ["2)", "(integer)"]) && words[2].count == 10
+        return isTime && !hasMemoryStats ? "SLOWLOG or LATENCY LATEST" : nil
     }
 
     /// Whether a word is like `10.0.0.7:6379`.
