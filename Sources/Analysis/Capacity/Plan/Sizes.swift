@@ -82,8 +82,10 @@ extension ClusterSite {
         let occupied = occupiedWorkers
         func smallest(_ amount: (Worker) -> Double?) -> Double? { occupied.compactMap(amount).min() }
         let usable = model.kubernetes?.usableWorkers.count ?? 0
+        // Kubernetes takes the limit for a request that is not set.
         let sizes: [SizedResource: Double?] = [
-            .memoryRequest: memoryRequest, .memoryLimit: memoryLimit, .cpuRequest: coreRequest, .cpuLimit: coreLimit,
+            .memoryRequest: memoryRequest ?? memoryLimit, .memoryLimit: memoryLimit,
+            .cpuRequest: coreRequest ?? coreLimit, .cpuLimit: coreLimit,
             .shards: Double(shardShares.count), .workers: Double(usable > 0 ? usable : max(1, workers.count)),
             .workerMemory: smallest(\.memoryBytes), .workerCores: smallest(\.cores), .workerDisk: smallest(\.diskBytes),
         ]

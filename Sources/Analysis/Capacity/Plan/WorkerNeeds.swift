@@ -48,7 +48,7 @@ package struct WorkerNeeds: Sendable {
         shape = model.shape
         fewest = Int(today[.workers] ?? 1)
         isApart = site.servers.contains(where: \.isApart)
-        request = (site.memoryRequest ?? 0, site.coreRequest ?? 0)
+        request = (today[.memoryRequest] ?? 0, today[.cpuRequest] ?? 0)
         let occupied = site.occupiedWorkers
         others = (occupied.map(\.requestedByOthers).max() ?? 0, occupied.map(\.coresRequestedByOthers).max() ?? 0)
         guard let deployment = model.kubernetes, let set = deployment.roster.sets.first else { return }

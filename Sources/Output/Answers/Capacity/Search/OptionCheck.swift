@@ -119,7 +119,11 @@ struct OptionCheck {
         var change = proposal
         var limits: [LimitUse] = []
         for _ in 0..<Self.maxRepairs where !shouldStop() {
-            guard let (model, isReadBack) = cluster(after: change) else { return .failed([]) }
+            guard let (model, isReadBack) = cluster(after: change) else {
+                guard today.model.site.isBare, change.sizes[.workers] != nil, !change.impliesWorkers else { break }
+                change.impliesWorkers = true
+                continue
+            }
             let groups = isReadBack ? CapacityModel.LimitGroup.allCases : [.server, .worker, .storage]
             let before = change.sizes
             if isReadBack, lacksWorkers(model) {

@@ -11,13 +11,15 @@ struct SizeChange {
     var sizes: Sizes
     /// Today's shards get equal numbers of slots. Another number of shards always does.
     var evensSlots = false
+    /// The hosts follow the servers by themselves, as with the word `zones` outside Kubernetes.
+    var impliesWorkers = false
     /// The memory that a server needs in bytes, for a cluster that states no size.
     var neededMemory: Double
 
     /// The words for `--set`.
     func words(for today: CapacityModel) -> [String] {
         let resources: [SizedResource] =
-            [.shards, .workers] + SizedResource.ofWorker + [
+            (impliesWorkers ? [.shards] : [.shards, .workers]) + SizedResource.ofWorker + [
                 .memoryLimit, .memoryRequest, .cpuLimit, .cpuRequest, .volume,
             ]
         return (evensSlots ? ["slots=even"] : []) + resources.compactMap { sizes[$0].flatMap($0.word) }

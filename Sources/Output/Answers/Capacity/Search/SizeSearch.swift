@@ -159,8 +159,7 @@ struct SizeSearch {
         }
         // A pod without a request is evicted first.
         if !today.model.site.isBare, today.sizes[.memoryRequest] == nil {
-            sizes[.memoryRequest] = min(
-                needs.sizes.memoryRequest, sizes[.memoryLimit] ?? today.sizes[.memoryLimit] ?? .infinity)
+            sizes[.memoryRequest] = needs.sizes.memoryRequest
         }
         let room = workers.running(
             needs, sized: today.sizes.changed(by: sizes), bandwidth: amounts.hardware.workerBandwidth)
