@@ -24,9 +24,12 @@ struct HistoryFileTests {
         var history = LoadHistory(source: "h.csv", total: days, shards: [.init(servers: ["a-0", "a-1"], days: days)])
         history.hours = (0..<24).map { Double($0) * 1.5 }
         history.findGaps()
+        history.isUTC = false
+        history.warnings = ["Scrapes are rare, \"so\" to speak."]
         let file = try read(HistoryFile.text(of: history))
         #expect(file.history == history)
-        #expect(file.warnings.map(\.what) == ["no complete data from 2026-02-18 to 2026-02-20"])
+        #expect(
+            file.warnings.map(\.what) == ["an incomplete history", "no complete data from 2026-02-18 to 2026-02-20"])
         #expect(try read(HistoryFile.text(of: history), window: 5).history.total == Array(days[1...]))
     }
 
@@ -36,6 +39,7 @@ struct HistoryFileTests {
         "Report\n\nDate;Memory (MiB);Writes per minute\n14.03.2026;1.536,0;246.000",
         "Time\tmemory\twrites\n3/14/26 12:00 AM\t\"1,610,612,736\"\t4,100",
         "time,memory,writes\n2026-03-13T19:00:00-05:00,1610612736,4.1e3\nTotal,1,1",
+        "Time,sum(redis_memory_used_bytes{namespace=\"free-gb\"}),rate(x{cmd=\"set\"})\n2026-03-14,1610612736,4100",
         "Time,memory,writes\n\"Mar 14, 2026\",1536 MiB,4100",
     ])
     func formsOfOneExport(text: String) throws {
@@ -56,6 +60,8 @@ struct HistoryFileTests {
             "date,shard,keys\n2026-03-01,totl,5\n" + (2...5).map { "2026-03-0\($0),total,5\n" }.joined(), "h.csv:2:1",
             "no other row has that name"
         ),
+        ("Time,keys\n2026-03-14,9\n2062-03-15,1", "h.csv:3:1", "days after the date before it"),
+        ("Time,memory (TiB)\n2026-03-14,9000000", "h.csv:2:12", "too large"),
         ("Time,memory\n2026-03-14,1536", "h.csv:1:6", "too small to be bytes"),
         ("Time,keys\n2026-03-14,", "h.csv:1:1", "without data"),
         ("Time,cache-0\n2026-03-14,1", "h.csv:1:1", "not a history"),
@@ -65,6 +71,20 @@ struct HistoryFileTests {
         #expect(message.hasPrefix(location) && message.contains(cause), "\(message)")
     }
 
+    @Test func missingDataIsNoLowLoad() throws {
+        let rows = (10...19).map { "2026-03-\($0),9,\($0 < 15 ? "400,30" : "0,")" }
+        let file = try read("Time,keys,reads,writes", rows.joined(separator: "\n"))
+        #expect(peaks(file, .reads) == (10...14).map { "2026-03-\($0) 400" })
+        #expect(file.history.warnings.contains { $0.hasPrefix("The reads are 0 from 2026-03-15 to 2026-03-19") })
+        #expect(file.history.warnings.contains { $0.hasPrefix("The history lacks writes from 2026-03-15") })
+        let mornings = (0..<96).filter { $0 < 24 || $0 % 24 < 6 }.map { "\(1_773_446_400 + $0 * 3600),5" }
+        let partial = try read("Time,keys", mornings.joined(separator: "\n")).history
+        #expect(partial.warnings.contains { $0.contains("a part of each day from 2026-03-15 to 2026-03-17") })
+        let sparse = SourceFile(path: "h.csv", text: "Time,keys\n2026-03-14,9\n2026-05-14,1")
+        #expect(try HistoryFile(sparse).history.warnings.contains { $0.contains("older peaks are higher") })
+        #expect(throws: Diagnostic.self) { try HistoryFile(sparse, today: CivilDate("2026-03-20")) }
+    }
+
     @Test("A partial day counts only if its peak is the highest")
     func partialDays() throws {
         // The rate is 100 times the hour. The first day has only its evening, and the last only its morning.
@@ -72,7 +92,7 @@ struct HistoryFileTests {
         let file = try read("Time,reads", rows.joined(separator: "\n"))
         #expect(peaks(file, .reads) == ["2026-03-14 9000", "2026-03-15 2300", "2026-03-16 2300"])
         #expect(file.history.total.map { $0.figures[.reads]?.usual } == [nil, 1150, 1150])
-        #expect(file.history.hours[7] == 700 && file.warnings.map(\.why) == ["they miss shorter peaks"])
+        #expect(file.history.hours[7] == 700 && file.warnings.map { $0.why.contains("60 minutes apart") } == [true])
     }
 }
 
@@ -98,6 +118,13 @@ struct RangeReplyTests {
             }
         }
         #expect(error?.description.contains(cause) == true, "\(error?.description ?? "")")
+    }
+
+    @Test func aMessageRepeatsNoSecret() {
+        let body = #"{"status":"success","warnings":["refused s3cret"],\#(Self.empty)}"#
+        let reply = RangeReply(status: 200, body: Array(body.utf8), secrets: ["s3cret"])
+        let error = #expect(throws: HistoryError.self) { try reply.series() }
+        #expect(error?.description.contains("(refused ...)") == true)
     }
 
     /// Reads ten days of masters whose every metric is 100, from a server that allows so many days in a query.

@@ -28,10 +28,11 @@ package struct HistoryInput: Sendable {
 
     package init() {}
 
-    package func parse(_ file: SourceFile) throws(Diagnostic) -> HistoryFile {
-        let key = "\(file.path) \(file.sha256) \(window ?? 0)"
+    package func parse(_ file: SourceFile, today: CivilDate?) throws(Diagnostic) -> HistoryFile {
+        let key = "\(file.path) \(file.sha256) \(window ?? 0) \(today?.days ?? 0)"
         let result = cache.files.withLock { files in
-            let result = files[key] ?? Result { () throws(Diagnostic) in try HistoryFile(file, window: window) }
+            let result =
+                files[key] ?? Result { () throws(Diagnostic) in try HistoryFile(file, window: window, today: today) }
             files[key] = result
             return result
         }

@@ -49,6 +49,8 @@ struct HistoryOptions: ParsableArguments {
     private static let forwardVariable = "REHEARSE_HISTORY_FORWARD"
     private static let defaultDays = 90
     private static let maxDays = 1100
+    /// The time for all requests together.
+    private static let maxMinutes = 20
     private static let secretWords = ["auth", "token", "key", "secret", "cookie", "passw", "credential"]
 
     private var serverArguments: [String] {
@@ -96,7 +98,9 @@ struct HistoryOptions: ParsableArguments {
             )
         }
         guard let url else {
-            if let source, source.wholeMatch(of: /[\w.-]+:\d+(\/.*)?/) != nil, !SourceFile.exists(source) {
+            if let source, source.wholeMatch(of: /[\w.-]+:\d+([\/?].*)?|[^\/]*:[^\/]*@.*/) != nil,
+                !SourceFile.exists(source)
+            {
                 throw ValidationError("--history needs a URL with its scheme: write http:// or https:// before it")
             }
             if let option = serverArguments.first { throw ValidationError("\(option) needs --history URL") }
@@ -152,7 +156,7 @@ struct HistoryOptions: ParsableArguments {
         guard let source else { return nil }
         if let server = try server() { return try query(server, for: input) }
         do throws(Diagnostic) {
-            let file = try HistoryFile(input.files.read(named: source), window: days)
+            let file = try HistoryFile(input.files.read(named: source), window: days, today: input.host.today)
             for warning in file.warnings { input.host.report("warning: \(warning)") }
             return file.history
         } catch {
@@ -166,7 +170,11 @@ struct HistoryOptions: ParsableArguments {
         var progress = input.host.progress(total: nil, unit: "request")
         progress?.label = "reading the history"
         var count = 0
+        let deadline = ContinuousClock.now + .seconds(Self.maxMinutes * 60)
         func send(_ query: RangeQuery) throws(HistoryError) -> RangeReply {
+            guard .now < deadline else {
+                throw HistoryError("the queries take more than \(Self.maxMinutes) minutes; shorten --history-window")
+            }
             progress?.show(count)
             count += 1
             return try server.send(query)

@@ -18,7 +18,7 @@ extension LoadedModel {
                         instead: "add --history URL"))
             }
             do {
-                let parsed = try input.parse(file)
+                let parsed = try input.parse(file, today: today)
                 history = parsed.history
                 warnings += parsed.warnings
             } catch {

@@ -64,6 +64,12 @@ enum HistoryColumn: Hashable {
 
     /// The words of `redis_db_keys`, `Used memory (MiB)` or `CurrItems`, in lower case.
     static func words(of heading: String) -> [String] {
+        var heading = heading
+        if heading.contains("{") {
+            // A label's value may be any word. Only the metric's name and the command say what a series is.
+            let kept = heading.matches(of: /(?:__name__|\bcmd)=~?"([^"]*)"/).map { " \($0.1)" }
+            heading = heading.replacing(/\{[^}]*\}/, with: "") + kept.joined()
+        }
         var spaced = ""
         for (previous, character) in zip(" " + heading, heading) {
             // The B of MiB begins no word.

@@ -10,47 +10,106 @@ package struct HistoryFile: Sendable {
     /// Rates that are further apart than this many seconds miss short peaks.
     private static let coarseStep: Int = 900
 
+    /// Rows that begin with # keep the facts that have no column.
+    private static let warningPrefix: String = "# warning: "
+    private static let localTimeComment: String = "# time zone: unknown"
+
     package private(set) var history: LoadHistory
     package private(set) var warnings: [Diagnostic]
 
     /// Whether a file has the headings of a history.
     package static func isOne(_ file: SourceFile) -> Bool { HistoryTable.layout(of: file) != nil }
 
-    /// - Parameter window: the number of days to keep, up to the file's last one; nil keeps all.
-    package init(_ file: SourceFile, window: Int? = nil) throws(Diagnostic) {
+    /// - Parameters:
+    ///   - window: the number of days to keep, up to the file's last one; nil keeps all.
+    ///   - today: helps to find a mistyped date.
+    package init(_ file: SourceFile, window: Int? = nil, today: CivilDate? = nil) throws(Diagnostic) {
         let table = try HistoryTable(file)
-        let location = InputLocation.start(of: file.path)
-        guard let end = table.rows.filter({ !$0.values.isEmpty }).compactMap(\.time).max() else {
-            throw Diagnostic(
-                at: location, "a history without data", "no row has a time and a value",
-                instead: "check the time range and the query, and export it again")
-        }
-        let start = window.map { (end / TimeText.secondsPerDay + 1 - $0) * TimeText.secondsPerDay } ?? 0
-        let byShard = Dictionary(grouping: table.rows.filter { $0.time ?? -1 >= start }, by: \.shard)
+        let dated = table.rows.filter { $0.time != nil && !$0.values.isEmpty }
+        try Self.refuseStrayDate(in: dated, of: file, today: today)
+        let start = window.map { (dated.map(\.day).max() ?? 0) + 1 - $0 } ?? 0
+        let byShard = Dictionary(grouping: dated.filter { $0.day >= start }, by: \.shard)
         try Self.refuseStrayRow(in: byShard, of: file)
-        let totalRows = byShard[""] ?? []
         let shards = byShard.filter { !$0.key.isEmpty }.sorted { $0.key < $1.key }.map { name, rows in
             let servers = name.split(separator: " ").map { PrintableText.line(of: String($0)) }
             return LoadHistory.Shard(servers: servers, days: Self.days(of: rows))
         }
+        var totalRows = byShard[""] ?? []
+        let zeros = shards.isEmpty ? Self.removeDaysOfZeros(from: &totalRows) : []
         history = LoadHistory(source: file.path, total: Self.days(of: totalRows), shards: shards)
-        history.isUTC = table.isUTC
+        let location = InputLocation.start(of: file.path)
+        guard !history.total.isEmpty || !shards.isEmpty else {
+            throw Diagnostic(
+                at: location, "a history without data", "no row has a time and a value above 0",
+                instead: "check the time range and the query, and export it again")
+        }
+        history.isUTC = table.isUTC && !table.comments.contains(Self.localTimeComment)
         history.hours = Self.savedHours(in: table.rows) ?? Self.hours(of: totalRows)
         history.findGaps()
         warnings = table.warnings
-        let rates = totalRows.filter { $0.values[.values(.reads)] ?? $0.values[.values(.writes)] != nil }
-        if shards.isEmpty, let step = Self.step(of: rates), step > Self.coarseStep, step < TimeText.secondsPerDay {
-            warnings.append(
-                Diagnostic(
-                    at: location, "rates that are \(step / 60) minutes apart", "they miss shorter peaks",
-                    instead: "export them with an interval of 5 minutes, or use --history URL"))
+        let saved = table.comments.filter { $0.hasPrefix(Self.warningPrefix) }.map {
+            PrintableText.line(of: String($0.dropFirst(Self.warningPrefix.count)))
         }
-        history.warnings = warnings.map { "The history has \($0.what): \($0.why)." }
+        for sentence in saved + zeros + doubts(about: totalRows) + history.missingDataWarnings
+        where !history.warnings.contains(sentence) {
+            history.warnings.append(sentence)
+            let why = sentence.prefix(1).lowercased() + sentence.dropFirst().dropLast(sentence.hasSuffix(".") ? 1 : 0)
+            warnings.append(Diagnostic(at: location, "an incomplete history", why, instead: "see rehearse man history"))
+        }
         if let gaps = history.gapText {
             warnings.append(
                 Diagnostic(
                     at: location, "no complete data \(gaps)", "a peak at that time would be missed",
                     instead: "if there was one, set demand.peak"))
+        }
+    }
+
+    /// The ways in which the cluster's samples may understate its load, as sentences.
+    private func doubts(about rows: [HistoryTable.Row]) -> [String] {
+        var sentences: [String] = []
+        let rates = rows.filter { $0.values[.values(.reads)] ?? $0.values[.values(.writes)] != nil }
+        if let step = Self.step(of: rates), step > Self.coarseStep, step < TimeText.secondsPerDay {
+            sentences.append("The rates are \(step / 60) minutes apart, and miss peaks that 5 minutes would show.")
+        }
+        let last = history.total.last?.date.days ?? .max
+        let dropped = Set(rows.filter { $0.day > last && !$0.values.isEmpty }.map(\.day)).sorted()
+        if dropped.count > 1, let days = LoadHistory.text(ofDays: dropped) {
+            sentences.append("The samples cover only a part of each day \(days), so that time is left out.")
+        }
+        func has(_ metric: LoadHistory.Metric) -> Bool { rows.contains { $0.values[.values(metric)] != nil } }
+        if has(.maxMemory), !has(.memory) {
+            sentences.append("The only column for memory is read as maxmemory; if it is the usage, name it memory.")
+        }
+        return sentences
+    }
+
+    /// A panel can show a missing series as 0, so a whole day of zeros is unknown. Returns the warnings.
+    private static func removeDaysOfZeros(from rows: inout [HistoryTable.Row]) -> [String] {
+        [LoadHistory.Metric.keys, .reads, .writes].compactMap { metric in
+            let column = HistoryColumn.values(metric)
+            let zeros = rows.indices.filter { rows[$0].values[column] == 0 }
+            guard !zeros.isEmpty else { return nil }
+            let usedDays = Set(rows.filter { $0.values[column] ?? 0 > 0 }.map(\.day))
+            let unknown = zeros.filter { !usedDays.contains(rows[$0].day) }
+            for index in unknown { rows[index].values[column] = nil }
+            return LoadHistory.text(ofDays: Set(unknown.map { rows[$0].day }).sorted()).map {
+                "The \(metric.rawValue) are 0 \($0), which counts as missing data."
+            }
+        }
+    }
+
+    /// The forecast starts at the last date, so a few rows long after the others would replace them all.
+    private static func refuseStrayDate(
+        in rows: [HistoryTable.Row], of file: SourceFile, today: CivilDate?
+    ) throws(Diagnostic) {
+        let days = Set(rows.map(\.day)).sorted().suffix(7)
+        for (earlier, day) in zip(days, days.dropFirst()) {
+            let isFuture = today.map { day > $0.days + 1 } ?? false
+            guard day - earlier > (isFuture ? 1 : 300), let row = rows.first(where: { $0.day == day }) else { continue }
+            throw Diagnostic(
+                at: .file(file.path, line: row.line, column: 1), "the date \(CivilDate(days: day))",
+                "it is \(isFuture ? "in the future, and " : "")\(day - earlier) days after the date before it",
+                instead: "correct it, or delete the rows on one side of that gap")
         }
     }
 
@@ -83,7 +142,7 @@ package struct HistoryFile: Sendable {
             let samples = rows.filter { $0.values[.values(metric)] != nil }
             let step = step(of: samples) ?? TimeText.secondsPerDay
             let isSampled = step <= TimeText.secondsPerDay / 2
-            for (day, rows) in Dictionary(grouping: samples, by: { ($0.time ?? 0) / TimeText.secondsPerDay }) {
+            for (day, rows) in Dictionary(grouping: samples, by: \.day) {
                 let values = rows.compactMap { $0.values[.values(metric)] }
                 let mean = isSampled ? values.reduce(0, +) / Double(values.count) : nil
                 days[day, default: .init(date: CivilDate(days: day))].figures[metric] = LoadHistory.Figure(
@@ -139,6 +198,8 @@ package struct HistoryFile: Sendable {
         rows += history.hours.enumerated().map { [.shard: total, .hour: "\($0)", .hourlyRequests: number($1)] }
         let columns = HistoryColumn.saved.filter { column in rows.contains { $0[column] != nil } }
         let lines = [columns.map(\.heading)] + rows.map { row in columns.map { row[$0] ?? "" } }
-        return lines.map { $0.joined(separator: ",") + "\n" }.joined()
+        let comments = (history.isUTC ? [] : [localTimeComment]) + history.warnings.map { warningPrefix + $0 }
+        let quoted = comments.map { ["\"\($0.replacing("\"", with: "\"\""))\""] }
+        return (lines + quoted).map { $0.joined(separator: ",") + "\n" }.joined()
     }
 }

@@ -12,9 +12,14 @@ struct HistoryTable {
         /// Empty for the whole cluster.
         var shard: String
         var values: [HistoryColumn: Double]
+
+        /// Since 1970.
+        var day: Int { (time ?? 0) / TimeText.secondsPerDay }
     }
 
     private(set) var rows: [Row] = []
+    /// The rows that begin with #.
+    private(set) var comments: [String] = []
     private(set) var isUTC: Bool = true
     private(set) var warnings: [Diagnostic] = []
     private let path: String
@@ -50,6 +55,7 @@ struct HistoryTable {
         }
         let all = DelimitedText.rows(of: file.text, delimiter: delimiter)
         headings = all[headingRow]
+        comments = all.map { $0[0].text }.filter { $0.hasPrefix("#") }
         try readHeadings()
         let numeric = positions.filter { $0.key != .time && $0.key != .shard }.sorted { $0.value < $1.value }
         let body = all[(headingRow + 1)...].filter { row in
@@ -176,6 +182,11 @@ struct HistoryTable {
             let cell = row[position]
             guard !HistoryNumbers.isBlank(cell.text) else { continue }
             let value = try numbers.value(cell.text, isBytes: isBytes, scale: scale, at: location(cell))
+            guard value < 1e16 else {
+                throw Diagnostic(
+                    at: location(cell), "the value \(YAMLNode.shortened(cell.text))", "it is too large for any cluster",
+                    instead: "check its unit, and that of the heading")
+            }
             guard value > 0 || !skipsZero else { continue }
             rows[index].values[column] = value
             largest = max(largest ?? 0, value)

@@ -12,6 +12,29 @@ extension LoadHistory {
         }
     }
 
+    /// Sentences on metrics that have gaps of their own, and on an end that is too sparse to replace the days before.
+    package var missingDataWarnings: [String] {
+        let metrics = [Metric.memory, .keys, .reads, .writes, .connections, .cpu].filter { metric in
+            total.contains { $0.figures[metric] != nil }
+        }
+        // The first and the last day are often partial.
+        var sentences: [String] = metrics.compactMap { metric in
+            let days = total.dropFirst().dropLast().filter { $0.figures[metric] == nil }.map(\.date.days)
+            return days.count > 1 ? Self.text(ofDays: days).map { "The history lacks \(metric.rawValue) \($0)." } : nil
+        }
+        let start = (total.last?.date.days ?? 0) - 27
+        func peak(_ metric: Metric, isRecent: Bool) -> Double {
+            total.filter { ($0.date.days >= start) == isRecent }.compactMap { $0.figures[metric]?.peak }.max() ?? 0
+        }
+        if total.count(where: { $0.date.days >= start }) < 7,
+            metrics.contains(where: { peak($0, isRecent: false) > peak($0, isRecent: true) })
+        {
+            sentences.append(
+                "The history has data for less than a week of its last 28 days, and older peaks are higher.")
+        }
+        return sentences
+    }
+
     /// Such as `from 2026-03-01 to 2026-03-04`; nil without gaps.
     package var gapText: String? {
         Self.text(ofDays: gaps.flatMap { $0.lowerBound.days...$0.upperBound.days })

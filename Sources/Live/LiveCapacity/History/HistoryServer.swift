@@ -18,6 +18,7 @@ package struct HistoryServer: Sendable {
     private let tls: TLS?
     /// Any header may be a secret. They are sent only to the origin of `address`.
     private var headers: [(name: String, value: Password)] = []
+    private var password: Password?
 
     private static let queryPath: String = "/api/v1/query_range"
     private static let querySeconds: Int = 120
@@ -45,6 +46,7 @@ package struct HistoryServer: Sendable {
     }
 
     package mutating func logIn(user: String, password: Password) {
+        self.password = password
         let pair = Data("\(user):\(password.secret)".utf8).base64EncodedString()
         headers.append(("Authorization", Password("Basic \(pair)")))
     }
@@ -59,8 +61,7 @@ package struct HistoryServer: Sendable {
         for _ in 0...Self.maxRedirects {
             let reply = try HTTPExchange.send(request)
             guard [301, 302, 303, 307, 308].contains(reply.status) else {
-                return RangeReply(
-                    status: reply.status, body: reply.status == 200 ? reply.body : withoutSecrets(reply.body))
+                return RangeReply(status: reply.status, body: reply.body, secrets: secrets)
             }
             guard let next = reply.location.flatMap(request.address.following) else {
                 throw HistoryError("HTTP \(reply.status) without a valid location; pass the API's own URL")
@@ -75,10 +76,10 @@ package struct HistoryServer: Sendable {
         throw HistoryError("more than \(Self.maxRedirects) redirects; pass the API's own URL")
     }
 
-    /// An error page may repeat the request's headers.
-    private func withoutSecrets(_ body: [UInt8]) -> [UInt8] {
-        let secrets = headers.compactMap { $0.value.secret.split(separator: " ").last }.filter { $0.count >= 6 }
-        return Array(secrets.reduce(String(decoding: body, as: UTF8.self)) { $0.replacing($1, with: "...") }.utf8)
+    /// The password, and the longer words of each header, such as the values of cookies.
+    private var secrets: [String] {
+        let words = headers.flatMap { $0.value.secret.split { " ;,=\"".contains($0) } }
+        return words.filter { $0.count >= 6 && $0 != "Bearer" }.map(String.init) + [password?.secret].compactMap(\.self)
     }
 
     /// Percent-encodes all but letters and digits.

@@ -26,7 +26,11 @@ package struct RangeReply: Sendable {
     package var status: Int
     package var body: [UInt8]
 
-    package init(status: Int, body: [UInt8]) {
+    /// Texts that a message must not repeat. A server may quote the request's headers.
+    private let secrets: [String]
+
+    package init(status: Int, body: [UInt8], secrets: [String] = []) {
+        self.secrets = secrets
         self.status = status
         self.body = body
     }
@@ -70,14 +74,14 @@ package struct RangeReply: Sendable {
         let warning = document.warnings?.first { !$0.hasPrefix("PromQL info") && !$0.hasPrefix("PromQL warning") }
         guard warning == nil, document.isPartial != true else {
             throw HistoryError(
-                "a partial reply\(Self.quoted(warning)); missing data would look like low load, so try again when "
+                "a partial reply\(quoted(warning)); missing data would look like low load, so try again when "
                     + "all stores answer, or shorten --history-window")
         }
         return data.result ?? []
     }
 
     private func failure(_ message: String?) -> HistoryError {
-        let start = String(decoding: body.prefix(1000), as: UTF8.self).trimmed
+        let start = String(decoding: body.prefix(100_000), as: UTF8.self).trimmed
         let text = message ?? (start.hasPrefix("<") ? nil : start)
         let limits = ["too many", "exceed", "limit", "timed out", "timeout", "not enough memory"]
         let isTooLarge =
@@ -102,11 +106,12 @@ package struct RangeReply: Sendable {
         case 400, 422: advice = "the server can't run the query: check --history-selector and the URL"
         default: advice = "try again when the server is healthy"
         }
-        return HistoryError("HTTP \(status)\(Self.quoted(text)); \(advice)", isTooLarge: isTooLarge)
+        return HistoryError("HTTP \(status)\(quoted(text)); \(advice)", isTooLarge: isTooLarge)
     }
 
-    private static func quoted(_ text: String?) -> String {
+    private func quoted(_ text: String?) -> String {
         guard let text, !text.isEmpty else { return "" }
-        return " (\(PrintableText.line(of: String(text.prefix(300))))\(text.count > 300 ? "..." : ""))"
+        let safe = secrets.sorted { $0.count > $1.count }.reduce(text) { $0.replacing($1, with: "...") }
+        return " (\(PrintableText.line(of: String(safe.prefix(300))))\(safe.count > 300 ? "..." : ""))"
     }
 }

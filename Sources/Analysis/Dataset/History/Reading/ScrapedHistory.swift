@@ -46,7 +46,7 @@ package struct ScrapedHistory {
         history.hours = metrics.hours
         history.findGaps()
         history.warnings =
-            metrics.warnings + dayWarnings(cluster, today: queries.today) + metricWarnings(cluster, metrics)
+            metrics.warnings + dayWarnings(cluster, today: queries.today) + metricWarnings(metrics)
         if grouping.usesInput {
             history.warnings.append(
                 "The metrics don't link replicas to their masters (redis_slave_info), so the input's shards are used.")
@@ -101,13 +101,13 @@ package struct ScrapedHistory {
             warnings.append(
                 "No day has samples of every master for most of its hours, so the daily peak may be higher.")
         }
-        if let last = cluster.days.last?.number, last < today - 1 {
-            warnings.append("The history ends on \(CivilDate(days: last)): the load since then is unknown.")
+        if let last = history.total.last?.date.days, last < today - 1 {
+            warnings.append("The last complete day is \(CivilDate(days: last)): the load since then is unknown.")
         }
         return warnings
     }
 
-    private func metricWarnings(_ cluster: ClusterDays, _ metrics: ServerMetrics) -> [String] {
+    private func metricWarnings(_ metrics: ServerMetrics) -> [String] {
         var warnings: [String] = []
         let absent = Self.usualMetrics.filter { usual in history.total.allSatisfy { $0.figures[usual.metric] == nil } }
         if !absent.isEmpty {
@@ -116,12 +116,7 @@ package struct ScrapedHistory {
                 "The history lacks \(Phrase.list(absent.map(\.metric.rawValue))): not every master has samples of "
                     + "\(Phrase.list(names)).")
         }
-        let edges = [cluster.days.first?.number, cluster.days.last?.number]
-        for (metric, _) in Self.usualMetrics where !absent.contains(where: { $0.metric == metric }) {
-            let days = history.total.filter { $0.figures[metric] == nil && !edges.contains($0.date.days) }
-            guard days.count > 1, let text = LoadHistory.text(ofDays: days.map(\.date.days)) else { continue }
-            warnings.append("The history lacks \(metric.rawValue) \(text).")
-        }
+        warnings += history.missingDataWarnings
         if !metrics.commands.isEmpty, !absent.contains(where: { $0.metric == .writes }) {
             warnings.append(
                 "Without redis_commands_total, a replica's commands count as writes, and its master's others as reads.")
