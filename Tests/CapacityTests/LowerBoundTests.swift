@@ -73,6 +73,12 @@ struct LowerBoundTests {
         #expect(try unclear.capacity().demand.openGaps == [.replies] && unclear.violation() == nil)
     }
 
+    @Test("A thread that is never idle, but gets little CPU time, does not pass")
+    func starvedThread() throws {
+        let starved = ["used_cpu_user": "52", "cmdstat_publish": "calls=90000,usec=9000000"]
+        #expect(try TroubledCluster(readings: [:], starved).capacity().demand.openGaps == [.replies])
+    }
+
     @Test("Slow calls in the past get a warning, and are no limit")
     func pastCommands() throws {
         let cluster = try TroubledCluster(readings: ["cmdstat_del": "calls=9,usec=72000000,usec_per_call=8000000"])

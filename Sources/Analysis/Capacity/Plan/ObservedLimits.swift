@@ -7,6 +7,9 @@ extension Demand.ObservedServer {
     /// a thread waits for its core now and then, and a server that fills its memory is killed.
     static let fullFraction: Double = 0.95
 
+    /// A pasted reply may not name its server.
+    fileprivate var displayName: String { name.isEmpty ? "the measured server" : name }
+
     /// Smaller differences from the measured amount come from rounding.
     private static func fraction(_ amount: Double, of measured: Double) -> Double {
         amount < 0.97 * measured ? amount / measured : 1
@@ -49,16 +52,16 @@ extension ServerUse.Thread {
 }
 
 extension ServerUse {
-    /// The name under which the server was measured. A pasted reply may not have one.
-    fileprivate var name: String { observed.first { !$0.name.isEmpty }?.name ?? "the measured server" }
-
     /// The server's name, with the measured cause of its memory use if there is one, or else with `detail`.
     func nameWithCause(isResident: Bool, or detail: String = "") -> String {
         let total = isResident ? steady : memory.used
         guard let cause = memory.observed.mainCause(of: total, isResident: isResident) else {
             return server.name + detail
         }
-        return "\(name) (\(cause))"
+        func overhead(_ server: Demand.ObservedServer) -> Double {
+            ObservedMemory([server]).counted + (isResident ? server.bufferMemory + server.excessMemory : 0)
+        }
+        return "\(observed.max { overhead($0) < overhead($1) }?.displayName ?? server.name) (\(cause))"
     }
 }
 
@@ -92,11 +95,16 @@ extension CapacityModel {
     func busyThreadLimits(_ use: ServerUse) -> [LimitUse] {
         let capacity = Demand.ObservedServer.fullFraction * min(1, site.coreLimit ?? 1)
         return use.observed.filter { $0.cores > capacity }.map { server in
+            var cores = server.cores(atRequests: use.reads + use.writes)
+            // Requests that were not counted are taken to follow the keys.
+            if server.requests == 0, server.dataMemory > 0, demand.openGaps.contains(.requests) {
+                cores *= 1 - server.savedMemory(withData: use.memory.keyspace.total) / server.dataMemory
+            }
             let detail = server.command.isEmpty ? "as measured" : "busy with \(server.command)"
             return LimitUse(
-                name: LimitUse.threadName, subject: "main thread of \(use.name) (\(detail))",
+                name: LimitUse.threadName, subject: "main thread of \(server.displayName) (\(detail))",
                 consequence: "requests queue up: a thread counts as full from 95 % of its CPU", kind: .hard,
-                unit: .share, use: server.cores(atRequests: use.reads + use.writes), capacity: capacity)
+                unit: .share, use: cores, capacity: capacity)
         }
     }
 
@@ -154,7 +162,8 @@ extension CapacityModel {
         let refusals = use.observed.filter { $0.refusesClients && !isStatedByUser }.map { server in
             // The cluster's own connections may have been fewer or more than those of the model.
             let clients = max(server.connections, server.maxClients + 1 - ofCluster)
-            return limit("\(use.name) (it refuses clients now)", clients: clients, reported: server.maxClients)
+            return limit(
+                "\(server.displayName) (it refuses clients now)", clients: clients, reported: server.maxClients)
         }
         let busiest = demand.observed.servers.max { $0.connections < $1.connections }
         // The default does not override the files, which may have been edited since.

@@ -10,7 +10,8 @@ extension Demand {
         let advice =
             switch gaps {
             case [.shards]: "measure again when all of them answer"
-            case [.replies]: "\(measuring); with I/O threads, set demand.server.requestTime from a load test"
+            case [.replies]:
+                "\(measuring) while it has a core to itself; or set demand.server.requestTime from a load test"
             default: measuring
             }
         let clauses = gaps.map { gap in history == nil ? gap.clause : gap.clauseWithHistory }
@@ -33,7 +34,7 @@ extension Demand.Gap {
         case .keys: "the replies don't show the keys and how many of them expire"
         case .valueSizes: "the replies count the keys, but don't show their memory"
         case .requests: "the replies don't show the requests per second"
-        case .replies: "a server has a high load, but the CPU time of its main thread is unknown"
+        case .replies: "a server is very busy, and the CPU time that its main thread needs is unknown"
         case .shards: "some masters did not answer"
         }
     }

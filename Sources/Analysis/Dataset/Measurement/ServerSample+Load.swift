@@ -86,6 +86,14 @@ extension ServerSample {
         return min(1, max(0.9, 1.05 * ofCommands))
     }
 
+    /// The main thread is hardly ever idle, but waits for a core, so its CPU time is less than it needs.
+    var isThreadStarved: Bool {
+        guard !syncsEveryWrite, let threadSeconds else { return false }
+        let ofCommands = calls(of: CommandNames.reads.union(CommandNames.writes).union(CommandNames.keyless))
+        let busySeconds = (increase("eventloop_duration_sum") ?? ofCommands.microseconds) / 1e6
+        return busySeconds > 0.85 * seconds && threadSeconds < 0.75 * busySeconds
+    }
+
     /// Whether it has served requests, at whatever rate.
     var showsLoad: Bool {
         let calls = sinceStart.calls(of: CommandNames.reads.union(CommandNames.writes)).calls

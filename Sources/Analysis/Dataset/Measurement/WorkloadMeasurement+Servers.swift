@@ -127,7 +127,9 @@ extension WorkloadMeasurement {
         if (unknown.count == masters.count && !isTyped) || unknown.contains(where: { ($0.cores ?? 0) >= 0.1 }) {
             gaps.append(.requests)
         }
-        if limitUnmeasuredCosts(&draft) || servers.contains(where: \.isThreadInDoubt) { gaps.append(.replies) }
+        if limitUnmeasuredCosts(&draft) || servers.contains(where: { $0.isThreadInDoubt || $0.isThreadStarved }) {
+            gaps.append(.replies)
+        }
         if missesShards { gaps.append(.shards) }
         draft.observed.gaps = gaps
     }
