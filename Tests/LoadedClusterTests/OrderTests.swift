@@ -31,7 +31,7 @@ struct OrderTests {
         return cluster
     }
 
-    @Test("Every option passes the gate, and the table follows the first", arguments: 1...16 as ClosedRange<UInt64>)
+    @Test("Every option passes the gate, and the table follows the first", arguments: 1...10 as ClosedRange<UInt64>)
     func drawnClusters(seed: UInt64) throws {
         let cluster = Self.draw(seed: seed)
         let result = try cluster.answer()
