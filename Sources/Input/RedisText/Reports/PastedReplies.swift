@@ -80,6 +80,8 @@ struct PastedReplies {
             reports[index].error = line
             isClosed = true
         } else if let name = ToolOutput.unusedReply(words, hasMemoryStats: hasMemoryStats) {
+            // Valkey 9 has these lines in its INFO.
+            if name == "CLUSTER INFO", reports.last?.info["valkey_version"] != nil { return }
             // The others are refused with a hint of their own if nothing else is in their file.
             if name.hasPrefix("SLOWLOG") || name.hasSuffix("DOCTOR") {
                 isRecognized = true
