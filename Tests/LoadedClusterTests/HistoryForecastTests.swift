@@ -13,7 +13,7 @@ import Settings
 import SystemModel
 import Testing
 
-@Suite("Sizing from a history")
+@Suite("Sizing from a history", .slow)
 struct HistoryForecastTests {
     private typealias Figures = [LoadHistory.Metric: LoadHistory.Figure]
     private static let mebibyte = 1024.0 * 1024
@@ -108,7 +108,7 @@ struct HistoryForecastTests {
         #expect(result.demand.keys == 600_000 && result.demand.readsPerSecond == 3000)
         #expect(result.demand.writesPerSecond == 50 && result.later?.keys == 600_000)
         #expect(result.verdict.contains("Typed values win over the history: demand.writes"))
-        #expect(try capacity(files, "demand.growth=5%/month").demand.keys.growth == .compound(perMonth: 0.05))
+        #expect(try capacity(files, "demand.growth=500/month").demand.keys.growth == .linear(perMonth: 500))
     }
 
     @Test func aChangedClusterKeepsTheRecordedData() throws {

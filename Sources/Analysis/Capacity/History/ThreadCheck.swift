@@ -36,7 +36,12 @@ package struct ThreadCheck: Sendable {
             var amounts = model.demand
             amounts.reads.value = reads
             amounts.writes.value = writes * writesPerUnit
-            let modelled = min(model.busiestMaster(amounts).mainThread.cores, min(1, model.site.coreLimit ?? 1))
+            // A server's use is raised to the observed one, which would always agree.
+            let master = model.busiestMaster(amounts)
+            let thread = model.threadUse(
+                master.server, reads: master.reads, writes: master.writes, connections: amounts.connections.value)
+            let otherCores = master.observed.map(\.otherCores).max() ?? 0
+            let modelled = min(thread.cores + otherCores, 1, model.site.coreLimit ?? 1)
             return Reading(requests: reads + amounts.writes.value, modelled: modelled, observed: cores)
         }
         let readings = cpu.points.flatMap { point -> [Reading] in
