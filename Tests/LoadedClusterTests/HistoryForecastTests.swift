@@ -11,6 +11,7 @@ import Results
 import ScratchModels
 import Settings
 import SystemModel
+import TestTraits
 import Testing
 
 @Suite("Sizing from a history", .slow)
@@ -95,6 +96,7 @@ struct HistoryForecastTests {
         let files = try cluster(days: 15) { _, day in Self.figures(100 + day) }
         #expect(try answer(files).verdict.hasPrefix("UNKNOWN whether it fits: the growth is unknown"))
         #expect(try !answer(files, months: 0).verdict.contains("growth"))
+        #expect(try answer(files, "demand.reads.growth=1%/month").verdict.hasPrefix("UNKNOWN"))
         #expect(try answer(files, "demand.growth=10%/month").outcome == .doesNotFit)
     }
 
@@ -119,6 +121,14 @@ struct HistoryForecastTests {
         #expect(abs(data(try capacity(files, "repl-backlog-size=50mb")) / today - 1) < 1e-6)
         #expect(abs(data(try capacity(files, "shards=6")) / today - 1) < 1e-6)
         #expect(abs(data(try capacity(files, "data=2x")) / today - 2) < 0.1)
+    }
+
+    @Test func aMetricThatEndsEarlyGoesOnGrowing() throws {
+        let files = try cluster { _, day in
+            Self.figures(50 + day).filter { day < 50 || ($0.key != .memory && $0.key != .keys) }
+        }
+        let model = try capacity(files)
+        #expect(abs(model.uses(model.demand)[0].memory.used / Self.mebibyte - 139) < 3)
     }
 
     @Test func aFullCacheKeepsGrowing() throws {

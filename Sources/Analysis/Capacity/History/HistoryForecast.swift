@@ -41,6 +41,12 @@ package struct HistoryForecast: Sendable {
         for metric in Metric.allCases { forecasts[metric] = total(metric).map(SeriesForecast.init) }
         followFastestShard()
         for metric in [Metric.keys, .memory] { lookPastMaxMemory(metric) }
+        // A metric that ends before the others has gone on growing.
+        forecasts = forecasts.mapValues { own in
+            var current = own
+            current.peak = own.peak(afterDays: Double(last - own.series.lastDay))
+            return current
+        }
     }
 
     package subscript(metric: Metric) -> SeriesForecast? { forecasts[metric] }
@@ -120,7 +126,8 @@ package struct HistoryForecast: Sendable {
         if let lastFull = fullDays.max(), lastFull > series.lastDay - 7 {
             var growth = FullGrowth.earlierDays
             if earlier?.slope == nil {
-                let ofWrites = forecasts[writeMetric]?.monthlyGrowth
+                // Constant writes say nothing about the size of the data.
+                let ofWrites = forecasts[writeMetric]?.monthlyGrowth.flatMap { $0 > 0 ? $0 : nil }
                 // The other shards may still grow while one is full.
                 let ownSlope = forecast.slope.flatMap { $0 > 0 ? $0 : nil }
                 forecast.slope =

@@ -47,13 +47,19 @@ package struct HistoryOutlook: Sendable {
         }
     }
 
-    /// The history is too short to show a growth, and the user has stated none.
-    package var lacksGrowth: Bool {
-        forecast.isShort && [demand.keys, demand.reads, demand.writes].allSatisfy { $0.growth == .none }
+    /// The keys in demand.yaml of the amounts whose growth neither the history shows nor the user states. Requests that
+    /// the history lacks altogether are taken as they are, and the data of a full cache can't grow.
+    package var unknownGrowths: [String] {
+        var keys: [String] = demand.keys.growth == .none && forecast.full == nil ? ["keys"] : []
+        if demand.reads.growth == .none, forecast[.reads] != nil { keys.append("reads") }
+        if demand.writes.growth == .none, forecast[forecast.writeMetric] != nil { keys.append("writes") }
+        return keys
     }
 
     /// The growth is known, and no check disagrees. Only such a history may call for a smaller cluster.
-    package var isReliable: Bool { !lacksGrowth && checks.allSatisfy(\.check.agrees) && thread?.agrees != false }
+    package var isReliable: Bool {
+        unknownGrowths.isEmpty && checks.allSatisfy(\.check.agrees) && thread?.agrees != false
+    }
 
     /// The days from the end of the history to the date of the workload.
     package var age: Int { max(0, (demand.asOf ?? forecast.lastDate).days - forecast.lastDate.days) }

@@ -57,7 +57,8 @@ extension HistoryText {
     private func series(
         _ metric: Series.Metric, _ recorded: DailySeries, span: Double, ofData: Bool, value: (Demand) -> Double
     ) -> Series {
-        let times = outlook.lacksGrowth ? [] : (0...30).map { span * Double($0) / 30 }
+        let isUnknown = outlook.unknownGrowths.contains { ($0 == "keys") == ofData }
+        let times = isUnknown ? [] : (0...30).map { span * Double($0) / 30 }
         let points = times.compactMap { months -> Series.Forecast? in
             let ends = [HistoryOutlook.End.low, .high].map { value(outlook.amounts(after: months, at: $0)).rounded() }
             guard ends[1].isFinite else { return nil }

@@ -37,13 +37,19 @@ struct HistoryText {
 
     /// The sentences that qualify the verdict.
     var caveats: [String] {
-        let all: [String?] = [typed, disagreement, age, otherMaxMemory, throttling, volume]
+        let all: [String?] = [typed, disagreement, age, endedEarly, otherMaxMemory, throttling, volume]
         return all.compactMap(\.self) + outliers(settingPeak: true)
     }
 
     /// Why the future is unknown; nil if the growth is known or stated.
     var missingGrowth: String? {
-        guard outlook.lacksGrowth else { return nil }
+        let keys = outlook.unknownGrowths
+        guard let first = keys.first else { return nil }
+        guard forecast.isShort, keys.count > 1 else {
+            return "the growth of the \(Phrase.list(keys.map { $0 == "keys" ? "data" : $0 })) is unknown, because the "
+                + "history has less than \(SeriesForecast.fewestDays) days of it (state it, as in --set demand."
+                + "\(keys.count > 1 ? "" : "\(first).")growth=5%/month)"
+        }
         return "the growth is unknown, because the history has \(Phrase.count(forecast.dayCount, "day")) and needs "
             + "\(SeriesForecast.fewestDays) without long gaps (state it, as in --set demand.growth=5%/month)"
     }
@@ -60,7 +66,7 @@ struct HistoryText {
     }
 
     private var growth: String? {
-        if let missingGrowth { return "\(missingGrowth.capitalizedFirst)." }
+        if let missingGrowth, forecast.isShort { return "\(missingGrowth.capitalizedFirst)." }
         let parts = mainMetrics.compactMap { key, metric -> String? in
             guard let own = forecast[metric] else { return nil }
             guard !outlook.use.typed.contains("\(key).growth") else { return "\(metric.noun) as stated" }
@@ -76,7 +82,7 @@ struct HistoryText {
     }
 
     private var lacking: String? {
-        let keys = mainMetrics.filter { forecast[$0.metric] == nil }.map(\.key)
+        let keys = (mainMetrics + [("connections", .connections)]).filter { forecast[$0.metric] == nil }.map(\.key)
         guard !keys.isEmpty else { return nil }
         return "The history lacks the \(Phrase.list(keys)). They come from the other input, if it has them, and grow "
             + "only as stated."
@@ -94,11 +100,21 @@ struct HistoryText {
     }
 
     private var steps: [String] {
-        mainForecasts.compactMap { metric, own in
-            own.step.map { step in
-                "Around \(step.date), the \(metric.noun) stepped \(step.factor > 1 ? "up" : "down") by "
-                    + "\(Phrase.use(abs(step.factor - 1))). A step does not count as growth."
+        mainForecasts.flatMap { metric, own -> [String] in
+            guard !own.stepsRecur else {
+                return ["The \(metric.noun) changed in \(own.steps.count) steps. So many steps count as a trend."]
             }
+            let pace = "The trend of the \(metric.noun) has changed, so the growth is that of the last three weeks."
+            return own.steps.map { step in
+                let isInPeak = step.factor < 1 && step.date.days > own.series.recent.firstDay
+                let days = own.series.lastDay - step.date.days + 1
+                let effect =
+                    isInPeak
+                    ? "The peak of 28 days still has the old level; --history-window \(days)d leaves that out."
+                    : "A step does not count as growth."
+                return "Around \(step.date), the \(metric.noun) stepped \(step.factor > 1 ? "up" : "down") by "
+                    + "\(Phrase.use(abs(step.factor - 1))). \(effect)"
+            } + (own.hasNewPace ? [pace] : [])
         }
     }
 
@@ -151,9 +167,8 @@ struct HistoryText {
         var sentences: [String] = []
         if let (metric, check) = worstCheck, !check.agrees {
             sentences.append(
-                "The forecast's range is widened: the older part of the history would have forecast the "
-                    + "\(metric.noun) \(Phrase.use(abs(1 / max(check.ratio, 0.01) - 1))) too "
-                    + "\(check.ratio > 1 ? "low" : "high").")
+                "The forecast's range is widened: the older part of the history would have forecast "
+                    + "\(metric.text(check.forecast)), but the peak was \(metric.text(check.observed)).")
         }
         if let thread = outlook.thread, !thread.agrees {
             sentences.append(
@@ -166,6 +181,13 @@ struct HistoryText {
     private var age: String? {
         guard outlook.age > DailySeries.peakDays else { return nil }
         return "The history ended \(Phrase.count(outlook.age, "day")) ago, so today's workload is a forecast too."
+    }
+
+    private var endedEarly: String? {
+        let parts = mainForecasts.filter { $0.forecast.series.lastDay < forecast.lastDate.days - 7 }.map {
+            "the \($0.metric.noun) after \(CivilDate(days: $0.forecast.series.lastDay))"
+        }
+        return parts.isEmpty ? nil : "The history lacks \(Phrase.list(parts)), so today's value is a forecast too."
     }
 
     private var otherMaxMemory: String? {

@@ -80,10 +80,12 @@ struct CapacityPage {
         let demand = result.demand
         let shards = Set(servers.map(\.shard)).count
         let growth = demand.grownSince.map { ", projected from \($0)" } ?? ""
+        let connections =
+            "\(Phrase.amount(demand.connectionsPerServer)) connections to each of \(servers.count) servers"
+        let lacksConnections: Bool = result.history != nil && demand.connectionsPerServer == 0
         return "The workload\(demand.asOf.map { " as of \($0)" } ?? "")\(growth): \(Phrase.amount(demand.keys)) keys, "
             + "\(Phrase.amount(demand.readsPerSecond)) reads and \(Phrase.amount(demand.writesPerSecond)) writes "
-            + "per second across \(shards) shards, \(Phrase.amount(demand.connectionsPerServer)) "
-            + "connections to each of \(servers.count) servers."
+            + "per second across \(shards) shards\(lacksConnections ? "" : ", \(connections)")."
             + (demand.peak.map { " All sizes and limits are for a peak of \(Phrase.factor($0)) times these requests." }
                 ?? "")
     }
