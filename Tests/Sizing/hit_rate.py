@@ -222,7 +222,7 @@ def compare(real: float, forecast: Any) -> tuple[str, bool]:
     return text if is_near else f"{text} MISSED", is_near
 
 
-def run(rehearse: str, program: str, first_port: int = FIRST_PORT) -> bool:
+def compare_all(rehearse: str, program: str, first_port: int) -> bool:
     """Prints a table, and returns whether all forecasts are near the real hit rates."""
     rows, passed = [], True
     with tempfile.TemporaryDirectory() as folder:
@@ -243,6 +243,14 @@ def run(rehearse: str, program: str, first_port: int = FIRST_PORT) -> bool:
             rows.append(row)
     print_table(rows)
     return passed
+
+
+def run(rehearse: str, program: str, first_port: int = FIRST_PORT) -> bool:
+    try:
+        return compare_all(rehearse, program, first_port)
+    except Failure as failure:
+        print(f"{server_name(program)}, hit rate: MISSED: {failure}", flush=True)
+        return False
 
 
 def main() -> int:
