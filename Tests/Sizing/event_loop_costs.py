@@ -4,8 +4,8 @@
 It needs two idle cores, and the benchmark program that is installed beside each server. Each of four patterns of GETs
 is dominated by one cost: turns of the event loop, reads from sockets, commands, or bytes. The server counts all four,
 so its CPU time in the four patterns gives four equations. The server is paused while a batch of requests is sent, so
-that it finds them all in one turn. A turn costs more the longer the core has been idle, so the first pattern is repeated
-with random gaps of several mean lengths.
+that it finds them all in one turn. A turn costs more the longer the core has been idle, so the first pattern is
+repeated with random gaps of several mean lengths.
 """
 import contextlib
 import functools

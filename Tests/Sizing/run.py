@@ -116,7 +116,8 @@ class Study:
         return "\n".join(rows)
 
     def failover(self) -> str:
-        figures = failover.trial(self.program, self.rehearse, FILES, FILES / f"{self.name} failover.json".replace(" ", "-"))
+        saved = FILES / f"{self.name} failover.json".replace(" ", "-")
+        figures = failover.trial(self.program, self.rehearse, FILES, saved)
         measured_p99, forecast_p99 = figures[2]
         self.is_safe &= measured_p99 <= 1.5 * forecast_p99
         return f"| {self.name} | {' | '.join(f'{measured:.3g} / {forecast:.3g}' for measured, forecast in figures)} |"
