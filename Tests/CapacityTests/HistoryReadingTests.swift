@@ -1,3 +1,4 @@
+import LiveCapacity
 import SavedText
 import Settings
 import SystemModel

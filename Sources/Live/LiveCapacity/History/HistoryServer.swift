@@ -96,3 +96,11 @@ package struct HistoryServer: Sendable {
         return result
     }
 }
+
+extension RangeReply {
+    /// Decodes the body.
+    package init(status: Int, body: [UInt8], secrets: [String] = []) {
+        let document = try? JSONDecoder().decode(Document.self, from: Data(body))
+        self.init(status: status, body: body, document: document, secrets: secrets)
+    }
+}

@@ -1,4 +1,3 @@
-import FoundationEssentials
 import SavedText
 
 /// A request for `/api/v1/query_range` of Prometheus' HTTP API. Times are Unix seconds.
@@ -25,11 +24,14 @@ package struct HistoryError: Error, Equatable, CustomStringConvertible {
 package struct RangeReply: Sendable {
     package var status: Int
     package var body: [UInt8]
+    /// Nil if the body is not the API's JSON.
+    private let document: Document?
 
     /// Texts that a message must not repeat. A server may quote the request's headers.
     private let secrets: [String]
 
-    package init(status: Int, body: [UInt8], secrets: [String] = []) {
+    package init(status: Int, body: [UInt8], document: Document?, secrets: [String]) {
+        self.document = document
         self.secrets = secrets
         self.status = status
         self.body = body
@@ -54,7 +56,7 @@ package struct RangeReply: Sendable {
         }
     }
 
-    private struct Document: Decodable {
+    package struct Document: Decodable, Sendable {
         struct Matrix: Decodable { var result: [Series]? }
 
         var status: String
@@ -66,7 +68,6 @@ package struct RangeReply: Sendable {
 
     /// Throws unless the reply is complete.
     func series() throws(HistoryError) -> [Series] {
-        let document = try? JSONDecoder().decode(Document.self, from: Data(body))
         guard status == 200, let document, document.status == "success", let data = document.data else {
             throw failure(document?.error)
         }
