@@ -57,11 +57,12 @@ struct SurvivorFigures {
             text: "\(load), \(requests.quantile) \(Phrase.duration(survivors.latency * 1e6))", value: survivors.latency)
     }
 
-    /// One run is compared with one, so only a difference of more than a half counts.
+    /// One run is compared with one, so a difference counts only if it is more than a half, and at least 1 ms or
+    /// request.
     private static func figure(_ id: String, _ words: String, _ before: Figure.Cell, _ after: Figure.Cell) -> Figure {
         func size(_ cell: Figure.Cell) -> Double? { cell.isDown == true ? .infinity : cell.value }
         var verdict: DiffResult.Change.Direction?
-        if let old = size(before), let new = size(after), max(old, new) > 1.5 * min(old, new), abs(new - old) >= 0.2 {
+        if let old = size(before), let new = size(after), max(old, new) > 1.5 * min(old, new), abs(new - old) >= 1 {
             verdict = new > old ? .worse : .better
         }
         return Figure(
