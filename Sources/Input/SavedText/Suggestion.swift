@@ -45,8 +45,8 @@ package enum Suggestion {
     ) -> String {
         if let name = nearest(to: written, among: known) { return "did you mean \"\(name)\"?" }
         if known.isEmpty { return "there is no \(noun) to choose from" }
-        let shown = known.prefix(30).joined(separator: ", ")
-        return "write one of the known \(plural ?? noun + "s"): \(shown)\(known.count > 30 ? ", ..." : "")"
+        let shown = known.prefix(40).joined(separator: ", ")
+        return "write one of the known \(plural ?? noun + "s"): \(shown)\(known.count > 40 ? ", ..." : "")"
     }
 
     private static func plain(_ name: String) -> [Character] {
