@@ -47,6 +47,7 @@ struct OrderTests {
             #expect(changed.fits == true || cluster.workerMemory == nil)
             #expect(changed.servers.allSatisfy { $0.worker != nil } && changed.servers.count == 2 * cure.shards)
             #expect(cure.months ?? .infinity >= cluster.months)
+            #expect(changed.servers[0].files.volume ?? 0 >= result.servers[0].files.volume ?? 0)
             #expect(cure.headroomPercent ?? .infinity >= 100 * order.headroom - 1)
         }
         guard order.outcome == .needed, let first = cures.first else { return }

@@ -71,6 +71,18 @@ struct CapacityPageTests {
         #expect(options.contains("4 shards &lt;b&gt;") && options.contains("a month, 250\u{A0}EUR more than today"))
     }
 
+    @Test("A workload that is not known is not shown as zero")
+    func unknownWorkload() throws {
+        var result = try sizing(.unknown)
+        result.fits = nil
+        result.demand.keys = 0
+        result.demand.readsPerSecond = 0
+        result.demand.writesPerSecond = 0
+        let page = try HTMLPage([result.report(in: .file)], gnuplot: nil).text()
+        #expect(page.contains("an unknown number of keys, no known requests"))
+        #expect(try !dashboard(result).tiles.map(\.value).contains("0"))
+    }
+
     @Test("Growth has calendar dates, or months if the result has no first day")
     func growth() throws {
         var result = try sizing()

@@ -44,7 +44,39 @@ struct CapacityHeadline {
 
     /// The sentences of `text` that qualify the answer.
     var caveats: [String] {
-        [rangeText, assumptionsText].filter { !$0.isEmpty }.map { String($0.dropFirst()) } + (history?.caveats ?? [])
+        let sentences: [String] = [latencyText, rangeText, assumptionsText].filter { !$0.isEmpty }
+        return sentences.map { String($0.dropFirst()) } + (history?.caveats ?? [])
+    }
+
+    /// Sentences, with a leading space, on the latency target if it is the first limit that is reached.
+    private var latencyText: String {
+        let hardLimits: [LimitForecast] = reachedLimits.filter { $0.limit.kind == .hard }
+        guard let first = hardLimits.first, first.limit.name == LimitUse.latencyName else { return "" }
+        var text: String = ""
+        if !demand.expectations.isStated {
+            text +=
+                " The latency target of \(Phrase.duration(demand.expectations.latency * 1e9)) is a default "
+                + "(set yours with --set demand.expect.latency.p99=10ms)."
+        }
+        if let cores = plan.model.site.coreLimit, cores < 2, isSlowedByChild(first) {
+            text +=
+                " The likely cause is the CPU limit of \(KubernetesUnits.cores(cores)), which a server shares with "
+                + "the process that writes its snapshot or rewrites its AOF."
+        }
+        // The limit of the thread rests on the same estimate as the latency.
+        if let next = hardLimits.dropFirst().first(where: { $0.limit.name != LimitUse.threadName }) {
+            text += " Whatever the latency is, \(finding(next))."
+        }
+        return text
+    }
+
+    /// Whether the target is missed while a child process writes, and long before the thread is busy.
+    private func isSlowedByChild(_ latency: LimitForecast) -> Bool {
+        guard plan.now.contains(where: { $0.files.snapshotsPerDay + $0.files.rewritesPerDay > 0 }),
+            let saturating = plan.model.loadSetup(demand)?.saturatingFactor, latency.factor < saturating / 2,
+            let withChild = plan.answers.first(where: { $0.situation == "one child writes" })?.answers
+        else { return false }
+        return withChild.expected.value / 1e9 > demand.expectations.latency
     }
 
     /// A sentence, with a leading space, if the latency target is met at one end of its range and missed at the other.

@@ -44,14 +44,29 @@ struct CapacityReport {
     /// The breaking points: the workloads at which the cluster stops coping with each event.
     var eventLimits: [EventLimit] {
         guard let study else { return [] }
-        return study.breakingPoints.map { EventLimit($0, in: loaded.model, events: study.events) }
+        let failing: Set<FaultKind> = kindsThatFailAnyway
+        return study.breakingPoints.filter { !failing.contains($0.kind) }.map {
+            EventLimit($0, in: loaded.model, events: study.events)
+        }
+    }
+
+    /// The events that leave a shard without a master with any workload. An overload may hide that in their verdicts.
+    private var kindsThatFailAnyway: Set<FaultKind> {
+        let state = ClusterState(loaded.model)
+        func isOfLayout(_ harm: Harm?) -> Bool { harm == .noQuorum || harm == .shardLost }
+        let events: [OverviewEvent] = (study?.events ?? []).filter { event in
+            guard event.status == .down else { return false }
+            return event.result.faults.contains { isOfLayout(state.likeliestHarm(of: $0)) }
+                || event.result.runs.contains { $0.resyncFailure == nil && isOfLayout($0.harm) }
+        }
+        return Set(events.map(\.kind))
     }
 
     /// The events that are DOWN for another reason than the workload; nil if there is none.
     var failingEvents: [String]? {
         guard let study else { return nil }
         let down = study.events.filter { $0.status == .down && $0.problem()?.isOfCapacity != true }
-        let kinds = Set(down.map(\.kind)).subtracting(study.breakingPoints.map(\.kind))
+        let kinds = Set(down.map(\.kind)).subtracting(study.breakingPoints.map(\.kind)).union(kindsThatFailAnyway)
         return kinds.isEmpty ? nil : FaultKind.allCases.filter(kinds.contains).map(\.rawValue)
     }
 
@@ -107,7 +122,8 @@ struct CapacityReport {
             demand.source(of: "server.turnTime") == nil
             ? "the servers' speed was not measured (--from measures it)"
             : "these servers lack the counters of Redis 7.2 for their event loop"
-        return "The throughput is known only within a factor of 2, because \(cause)."
+        return "The throughput may be half or twice the estimate, because \(cause). The range of the latency limit "
+            + "also includes the variation between runs."
     }
 
     /// Names the commands that cause at least 10 % of the time for which requests wait.

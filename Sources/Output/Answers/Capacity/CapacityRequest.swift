@@ -84,7 +84,9 @@ package struct CapacityRequest {
         if measure == nil { result.demand.grownSince = model.demand.grownSince?.description }
         result.cache = CacheText(model, limits: plan.limits, months: months)?.summary
         let order = purchase.map {
-            OrderText(purchase: $0, isDecided: isDecided, start: model.demand.asOf ?? loaded.today)
+            OrderText(
+                purchase: $0, isDecided: isDecided, start: model.demand.asOf ?? loaded.today,
+                failingEvents: report.failingEvents ?? [])
         }
         if !input.host.isInterrupted { (result.order, result.cures) = (order?.order, order?.cures) }
         if input.host.isInterrupted { result.interrupted = true }

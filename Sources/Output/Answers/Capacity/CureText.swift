@@ -58,7 +58,8 @@ struct CureText {
     /// "5 shards of 8Gi on 10 workers"
     var cluster: String {
         let hasSize = today.sizes.changed(by: change).serverMemory != nil
-        return "\(shards) shards" + (hasSize ? " of \(KubernetesUnits.bytes(serverMemory))" : "") + " on \(workersText)"
+        let size: String = hasSize ? " of \(KubernetesUnits.bytes(serverMemory))" : ""
+        return "\(Phrase.count(shards, "shard"))\(size) on \(workersText)"
     }
 
     private var workersText: String {
@@ -67,7 +68,8 @@ struct CureText {
             change[.workerCores].map { "\(KubernetesUnits.cores($0)) cores" },
             change[.workerDisk].map { "\(KubernetesUnits.bytes($0)) of disk" },
         ].compactMap(\.self)
-        return Phrase.count(workers, worker) + (sizes.isEmpty ? "" : " of \(Phrase.list(sizes))")
+        let basis: String = today.model.site.isBare ? "" : " allocatable"
+        return Phrase.count(workers, worker) + (sizes.isEmpty ? "" : " of \(Phrase.list(sizes))\(basis)")
     }
 
     /// The steps, each in the imperative. Settings that only follow from another step are left out.
@@ -121,7 +123,8 @@ struct CureText {
     private var risk: String {
         if movesSlots {
             let isKeyByKey = MigrationMethod(model.engine.version) == .keyByKey
-            return isKeyByKey ? "a failure leaves a slot open" : "a failure restarts the move"
+            let consequence: String = isKeyByKey ? "an engineer must finish the move" : "the move starts again"
+            return "if a server fails while data moves, \(consequence)"
         }
         guard restartsServers else { return change[.maxMemory] == nil ? "none is known" : "later resyncs take longer" }
         guard model.conf.appendOnly || model.conf.savePoints else { return "a plain rollout loses all keys" }

@@ -1,6 +1,7 @@
 import Capacity
 import Results
 import Statistics
+import Survival
 import SystemModel
 import Wording
 
@@ -11,10 +12,13 @@ struct OrderText {
     let isDecided: Bool
     /// The day from which the months count; nil if it is not known.
     let start: CivilDate?
+    /// The IDs of the events that today's cluster does not survive, whatever its workload is.
+    let failingEvents: [String]
 
     private static let secondsPerMonth = 30.436_875 * 86_400
 
     private var demand: Demand { purchase.plan.model.demand }
+    private var worker: String { purchase.plan.model.site.isBare ? "host" : "worker" }
     private var leadTime: Double { demand.purchasing.leadTime }
     /// The months that the options are sized for.
     private var period: Double {
@@ -62,7 +66,8 @@ struct OrderText {
                 "Nothing to buy: the cluster is much larger than it needs to be.",
                 "\(smaller.cluster) would do\(when)\(margin).", cost(cure),
             ])
-            order.details = [zone(smaller, cure), "--patch lowers nothing."].compactMap(\.self)
+            order.details = [zone(smaller, cure), failover, workerSizes(smaller), "--patch lowers nothing."]
+                .compactMap(\.self)
         } else {
             order.summary = noOrder
         }
@@ -150,7 +155,7 @@ struct OrderText {
     // MARK: Details
 
     private func details(_ text: CureText, _ cure: CapacityCure, isLate: Bool) -> [String] {
-        var details: [String?] = [margin, zone(text, cure)]
+        var details: [String?] = [margin, zone(text, cure), failover, workerSizes(text)]
         if let left = purchase.monthsLeft, earliestShortage < left {
             details.append(
                 "The date is for the early end of the forecast's range. Today's cluster is expected to last "
@@ -167,14 +172,16 @@ struct OrderText {
         if change.contains(where: { $0.key != .replicaBuffer && $0.value < purchase.today.sizes[$0.key, default: 0] }) {
             details.append("Lower the sizes only after the slots have moved. --patch lowers nothing.")
         }
+        if let maxMemory = change[.maxMemory], maxMemory < purchase.today.sizes[.maxMemory, default: 0] {
+            details.append("With less memory, maxmemory falls too, so that a full server is not OOM-killed.")
+        }
         if change[.replicaBuffer] != nil || change[.backlog] != nil || change[.maxMemory] != nil, cure.id != .settings,
             purchase.outcome == .needed, change[.shards] != nil || change[.memoryLimit] != nil
         {
             details.append("The table of sizes has the settings that go with it.")
         }
         if purchase.today.sizes[.workerMemory] == nil, cure.addedMemory > 0 {
-            let workers = purchase.plan.model.site.isBare ? "hosts" : "workers"
-            details.append("The sizes of the \(workers) are unknown, so check that they have room for it.")
+            details.append("The sizes of the \(worker)s are unknown, so check that they have room for it.")
         }
         let hasOverhead = demand.observed.servers.contains { server in
             server.clientMemory + server.linkMemory + server.scriptMemory + server.excessMemory > server.dataMemory / 2
@@ -191,8 +198,7 @@ struct OrderText {
     private var margin: String {
         let peak = demand.peak.factor > 1 ? "the peak" : "the workload"
         let when = period > 0 ? " in \(Phrase.months(period))" : ""
-        let basis =
-            "It is sized for \(peak)\(when), with one \(purchase.plan.model.site.isBare ? "host" : "worker") lost"
+        let basis = "It has room for \(peak)\(when), even with one \(worker) fewer"
         let percent = "\(Digits.shortest(demand.headroom * 100, 1)) %"
         guard purchase.headroom == demand.headroom else {
             return "\(basis). No sizes add a margin of \(percent) to that."
@@ -203,8 +209,27 @@ struct OrderText {
 
     private func zone(_ text: CureText, _ cure: CapacityCure) -> String? {
         guard let holds = cure.holdsWithoutZone else { return nil }
-        guard holds else { return "It does not hold with a zone lost: \(text.zoneProblem ?? "")." }
-        return "It also holds with a zone lost, if the masters and their replicas are spread over the zones."
+        guard holds else { return "It does not cover the loss of a zone: \(text.zoneProblem ?? "")." }
+        return "It also has room with one zone fewer. A failover needs the masters and replicas spread over the zones."
+    }
+
+    /// Room on the remaining workers is of no use if no replica takes over.
+    private var failover: String? {
+        let losses: [(kind: FaultKind, noun: String)] = [(.loseWorker, "a \(worker)"), (.loseZone, "a zone")]
+        let fatal: [String] = losses.filter { failingEvents.contains($0.kind.rawValue) }.map(\.noun)
+        guard !fatal.isEmpty else { return nil }
+        return "Room is not failover: today's cluster does not survive the loss of \(Phrase.list(fatal, "or")), and "
+            + "new sizes alone don't repair that. rehearse overview has the fix."
+    }
+
+    private func workerSizes(_ text: CureText) -> String? {
+        let change: Sizes = text.option.change.sizes
+        guard !purchase.plan.model.site.isBare, change[.workerMemory] != nil || change[.workerCores] != nil else {
+            return nil
+        }
+        let memory: Double? = change[.workerMemory] == nil ? nil : purchase.today.sizes[.workerMemory]
+        let today: String = memory.map { " (today \(KubernetesUnits.approximate($0)))" } ?? ""
+        return "A worker's allocatable size\(today) is what its pods can use, so the machine must be larger."
     }
 }
 

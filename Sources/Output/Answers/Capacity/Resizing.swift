@@ -77,21 +77,33 @@ struct Resizing {
             volumeStep: text(.volume).map { "enlarge each server's volume to \($0); --patch writes a plan for that" })
     }
 
-    /// The proposal with the larger volumes, or with the reason why the plan leaves them to the user.
+    /// The parts of the order that no patch contains; nil if there are none.
+    private var manualParts: String? {
+        let hasWorkers: Bool = ([SizedResource.workers] + SizedResource.ofWorker).contains { row($0) != nil }
+        let parts: [String] = [
+            hasWorkers ? "the new \(model.site.isBare ? "hosts" : "workers")" : nil,
+            text(.shards).map { "the change to \($0) shards" }, evensSlots ? "the rebalance of the slots" : nil,
+        ].compactMap(\.self)
+        guard !parts.isEmpty else { return nil }
+        return "The patch does not contain \(Phrase.list(parts, "or")). That work is left to you, and is in neither "
+            + "the time of the rollout nor the preview."
+    }
+
+    /// The proposal with the larger volumes if that is possible, and what the plan leaves to the user.
     func proposal(for loaded: LoadedModel) -> (proposal: Proposal, omission: String?) {
-        guard let needed = row(.volume)?.needed, let size = text(.volume) else { return (proposal, nil) }
+        guard let needed = row(.volume)?.needed, let size = text(.volume) else { return (proposal, manualParts) }
         let bytes = Int((needed / Self.mebibyte).rounded(.up)) << 20  // Rounded up to whole MiB.
         let volumes = LargerVolumes(of: loaded, bytes: bytes)
         if let obstacle = volumes.obstacle {
             return (
                 proposal(volumeStep: "enlarge each server's volume to \(size)"),
-                "The plan can't enlarge the volumes: \(obstacle)."
+                "The plan can't enlarge the volumes: \(obstacle)." + (manualParts.map { " \($0)" } ?? "")
             )
         }
         var proposalWithVolumes = proposal(volumeStep: nil)
         proposalWithVolumes.filesAfterSteps = volumes.files
         proposalWithVolumes.volumeBytes = bytes
-        return (proposalWithVolumes, nil)
+        return (proposalWithVolumes, manualParts)
     }
 
     private func proposal(volumeStep: String?) -> Proposal {

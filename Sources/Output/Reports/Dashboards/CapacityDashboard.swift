@@ -89,9 +89,10 @@ struct CapacityDashboard {
         let demand = result.demand
         let requests: Double = (demand.readsPerSecond + demand.writesPerSecond) * (demand.peak ?? 1)
         let meaning: String = "requests a second \(demand.peak == nil ? "today" : "at today's peak")"
-        return tiles + [costTile(of: option ?? result.order?.smaller)].compactMap(\.self) + [
-            Tile(Phrase.amount(requests), "\(meaning), on \(Phrase.amount(demand.keys)) keys\(growthClause)")
-        ]
+        if let cost = costTile(of: option ?? result.order?.smaller) { tiles.append(cost) }
+        guard !result.lacksRequests else { return tiles }
+        let keys: String = result.lacksKeys ? "" : ", on \(Phrase.amount(demand.keys)) keys"
+        return tiles + [Tile(Phrase.amount(requests), "\(meaning)\(keys)\(growthClause)")]
     }
 
     /// The growth of the requests and of the keys in the planning period; empty if there is none.
@@ -135,6 +136,10 @@ extension CapacityLimit {
 }
 
 extension CapacityResult {
+    /// An amount that the input does not show is stored as 0, and then the workload is not said to fit.
+    var lacksKeys: Bool { fits != true && demand.keys == 0 }
+    var lacksRequests: Bool { fits != true && demand.readsPerSecond + demand.writesPerSecond == 0 }
+
     /// The limits that some workload reaches, the earliest first. Those without a date are in the order of `limits`.
     var limitsByDate: [CapacityLimit] {
         limits.filter { $0.exceeded || $0.factor != nil }.sorted { $0.monthsLeft < $1.monthsLeft }

@@ -80,12 +80,17 @@ struct CapacityPage {
         let demand = result.demand
         let shards = Set(servers.map(\.shard)).count
         let growth = demand.grownSince.map { ", projected from \($0)" } ?? ""
-        let connections =
-            "\(Phrase.amount(demand.connectionsPerServer)) connections to each of \(servers.count) servers"
-        let lacksConnections: Bool = result.history != nil && demand.connectionsPerServer == 0
-        return "The workload\(demand.asOf.map { " as of \($0)" } ?? "")\(growth): \(Phrase.amount(demand.keys)) keys, "
-            + "\(Phrase.amount(demand.readsPerSecond)) reads and \(Phrase.amount(demand.writesPerSecond)) writes "
-            + "per second across \(shards) shards\(lacksConnections ? "" : ", \(connections)")."
+        let clients: String = Phrase.amount(demand.connectionsPerServer)
+        let targets: String = servers.count == 1 ? "1 server" : "each of \(servers.count) servers"
+        let connections: String = ", \(clients) connection\(clients == "1" ? "" : "s") to \(targets)"
+        let lacksConnections: Bool = (result.history != nil || result.fits != true) && demand.connectionsPerServer == 0
+        let keys: String = result.lacksKeys ? "an unknown number of keys" : "\(Phrase.amount(demand.keys)) keys"
+        let rates: String =
+            "\(Phrase.amount(demand.readsPerSecond)) reads and \(Phrase.amount(demand.writesPerSecond)) writes "
+            + "per second"
+        let requests: String = result.lacksRequests ? "no known requests" : rates
+        return "The workload\(demand.asOf.map { " as of \($0)" } ?? "")\(growth): \(keys), \(requests) "
+            + "across \(Phrase.count(shards, "shard"))\(lacksConnections ? "" : connections)."
             + (demand.peak.map { " All sizes and limits are for a peak of \(Phrase.factor($0)) times these requests." }
                 ?? "")
     }

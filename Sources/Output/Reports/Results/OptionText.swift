@@ -26,7 +26,7 @@ struct OptionText {
         let all: [(String, String?)] = [
             ("Cost", cost), ("Lasts", option.months.map(PlanCalendar(result).until)),
             ("Margin", option.headroomPercent.map { "\(Phrase.amount($0.rounded())) % more workload" }),
-            ("With a zone lost", option.holdsWithoutZone.map { $0 ? "holds" : "does not hold" }),
+            ("With a zone lost", option.holdsWithoutZone.map { $0 ? "enough room" : "not covered" }),
             ("Takes", option.seconds > 0 ? RolloutResult.time(option.seconds) : nil),
             ("Risk", option.risk.isEmpty ? nil : option.risk),
         ]

@@ -147,8 +147,8 @@ struct SizeSearch {
             return []
         default: break
         }
-        // With a price for memory, new shards need not be as large as today's.
-        let savesMemory = !keepsShards && amounts.purchasing.prices.memory != nil
+        // With a price for memory, new shards need not be as large as today's. Only a lower limit saves that price.
+        let savesMemory = !keepsShards && amounts.purchasing.prices.memory != nil && today.sizes[.memoryLimit] != nil
         var sizes = check.aim == .shrink || savesMemory ? needs.fitted(to: today.sizes) : needs.raised
         if !keepsShards { sizes[.shards] = Double(shards) }
         if check.aim == .shrink, isLoadKnown, let request = today.sizes[.cpuRequest], request != today.sizes[.cpuLimit]
