@@ -85,9 +85,9 @@ struct CapacityPage {
         let connections: String = ", \(clients) connection\(clients == "1" ? "" : "s") to \(targets)"
         let lacksConnections: Bool = (result.history != nil || result.fits != true) && demand.connectionsPerServer == 0
         let keys: String = result.lacksKeys ? "an unknown number of keys" : "\(Phrase.amount(demand.keys)) keys"
-        let rates: String =
-            "\(Phrase.amount(demand.readsPerSecond)) reads and \(Phrase.amount(demand.writesPerSecond)) writes "
-            + "per second"
+        let lacksReads: Bool = result.outcome == .unknown && demand.readsPerSecond == 0
+        let reads: String = lacksReads ? "no known" : Phrase.amount(demand.readsPerSecond)
+        let rates: String = "\(reads) reads and \(Phrase.amount(demand.writesPerSecond)) writes per second"
         let requests: String = result.lacksRequests ? "no known requests" : rates
         return "The workload\(demand.asOf.map { " as of \($0)" } ?? "")\(growth): \(keys), \(requests) "
             + "across \(Phrase.count(shards, "shard"))\(lacksConnections ? "" : connections)."
