@@ -70,7 +70,7 @@ struct ReadmeTests {
             let hasModel = [" models/", " cluster.yaml", " my.yaml"].contains(where: " \(command)".contains)
             // A command that reads a patch needs an earlier one. `InstalledTreeTests` runs such a sequence.
             let readsPatch = command.contains(" fix") && !command.contains("--patch")
-            let isOurs = hasModel && !readsPatch && !command.contains(":6379")
+            let isOurs = hasModel && !readsPatch && !command.contains(":6379") && !command.contains("://")
             if isOurs, !found.contains(command) { found.append(command) }
         }
         return found
