@@ -163,7 +163,7 @@ struct Resizing {
         }
         if let shards = text(.shards) {
             let resharding = "add servers and move slots until there are \(shards) shards"
-            steps.append(.manual("\(resharding); the other sizes assume this shard count"))
+            steps.append(.manual("\(resharding); the other sizes assume this count, and new servers need them too"))
         }
         return steps
     }
