@@ -14,6 +14,9 @@ parameters:
 set: []
 horizon: 600000
 defaultLimit: 1000
+verdict:
+  verdict: "survives"
+status: "ok"
 probabilities:
   promoted:
     count: 39
@@ -42,90 +45,90 @@ probabilities:
 outage:
   anySlot:
     unended: 0
-    mean: 8751.976
-    p50: 8709.536
+    mean: 8741.457
+    p50: 8711.737
     p90: 9505.015
-    p95: 9780.395
-    p99: 10339.234
+    p95: 9780.353
+    p99: 10339.607
     intervals:
-      mean: [8532.788, 8971.165]
-      p50: [8361.429, 8999.558]
-      p90: [9232.599, 10565.911]
-      p95: [9473.598, null]
-      p99: [9769.643, null]
+      mean: [8519.839, 8963.076]
+      p50: [8389.709, 8991.157]
+      p90: [9260.623, 10567.07]
+      p95: [9473.599, null]
+      p99: [9769.644, null]
     distribution:
-      - [0, 7155.334]
-      - [0.01, 7170.753]
-      - [0.02, 7186.171]
-      - [0.05, 7957.906]
+      - [0, 7072.371]
+      - [0.01, 7104.727]
+      - [0.02, 7137.083]
+      - [0.05, 7955.93]
       - [0.1, 8134.712]
       - [0.15, 8161.525]
-      - [0.2, 8260.25]
-      - [0.25, 8289.551]
-      - [0.3, 8344.807]
-      - [0.35, 8398.947]
-      - [0.4, 8505.248]
-      - [0.45, 8683.047]
-      - [0.5, 8709.536]
-      - [0.55, 8788.882]
-      - [0.6, 8871.92]
-      - [0.65, 8994.097]
-      - [0.7, 9111.61]
-      - [0.75, 9181.323]
-      - [0.8, 9264.87]
+      - [0.2, 8196.6]
+      - [0.25, 8295.726]
+      - [0.3, 8353.253]
+      - [0.35, 8408.845]
+      - [0.4, 8505.04]
+      - [0.45, 8628.682]
+      - [0.5, 8711.737]
+      - [0.55, 8777.191]
+      - [0.6, 8878.016]
+      - [0.65, 8986.227]
+      - [0.7, 9029.373]
+      - [0.75, 9181.63]
+      - [0.8, 9286.112]
       - [0.85, 9469.764]
       - [0.9, 9505.015]
       - [0.91, 9530.84]
-      - [0.92, 9556.665]
-      - [0.93, 9619.969]
-      - [0.94, 9699.932]
-      - [0.95, 9780.395]
-      - [0.96, 9864.263]
-      - [0.97, 9948.13]
-      - [1, 10565.911]
+      - [0.92, 9556.666]
+      - [0.93, 9619.971]
+      - [0.94, 9699.933]
+      - [0.95, 9780.353]
+      - [0.96, 9863.887]
+      - [0.97, 9947.42]
+      - [1, 10567.07]
   worstSlot:
     unended: 0
-    mean: 8671.784
-    p50: 8666.144
+    mean: 8675.151
+    p50: 8665.149
     p90: 9435.202
-    p95: 9714.319
-    p99: 10291.441
+    p95: 9714.277
+    p99: 10291.814
     intervals:
-      mean: [8451.554, 8892.013]
-      p50: [8327.214, 8915.954]
-      p90: [9137.262, 10533.158]
+      mean: [8454.618, 8895.683]
+      p50: [8342.122, 8912.852]
+      p90: [9206.068, 10534.317]
       p95: [9419.955, null]
-      p99: [9703.843, null]
+      p99: [9703.844, null]
     distribution:
-      - [0, 6992.174]
+      - [0, 6992.175]
       - [0.01, 7032.703]
       - [0.02, 7073.232]
       - [0.05, 7918.367]
-      - [0.1, 8046.962]
-      - [0.15, 8108.846]
-      - [0.2, 8154.16]
-      - [0.25, 8198.661]
-      - [0.3, 8268.683]
-      - [0.35, 8367.575]
-      - [0.4, 8446.422]
-      - [0.45, 8578.315]
-      - [0.5, 8666.144]
-      - [0.55, 8736.106]
-      - [0.6, 8812.77]
-      - [0.65, 8913.937]
+      - [0.1, 8046.963]
+      - [0.15, 8108.847]
+      - [0.2, 8160.207]
+      - [0.25, 8198.547]
+      - [0.3, 8279.827]
+      - [0.35, 8372.793]
+      - [0.4, 8441.535]
+      - [0.45, 8578.322]
+      - [0.5, 8665.149]
+      - [0.55, 8729.822]
+      - [0.6, 8812.389]
+      - [0.65, 8910.653]
       - [0.7, 8979.286]
-      - [0.75, 9068.587]
-      - [0.8, 9158.623]
-      - [0.85, 9328.577]
+      - [0.75, 9079.481]
+      - [0.8, 9213.667]
+      - [0.85, 9323.58]
       - [0.9, 9435.202]
-      - [0.91, 9458.433]
-      - [0.92, 9481.664]
-      - [0.93, 9546.87]
-      - [0.94, 9630.732]
-      - [0.95, 9714.319]
-      - [0.96, 9796.035]
-      - [0.97, 9877.75]
-      - [1, 10533.158]
+      - [0.91, 9458.434]
+      - [0.92, 9481.665]
+      - [0.93, 9546.872]
+      - [0.94, 9630.734]
+      - [0.95, 9714.277]
+      - [0.96, 9795.659]
+      - [0.97, 9877.041]
+      - [1, 10534.317]
 obstacles: []
 shards:
   of: 3
@@ -137,27 +140,27 @@ shards:
     halfBack:
       count: 40
       unended: 0
-      mean: 8772.717
-      p50: 8750.041
-      p90: 9545.514
-      p99: 10429.148
+      mean: 8776.085
+      p50: 8748.33
+      p90: 9545.515
+      p99: 10429.522
       intervals:
-        p50: [8473.409, 9055.53]
-        p90: [9267.685, 10675.875]
-        p99: [9787.321, null]
-        mean: [8546.454, 8998.979]
+        p50: [8488.317, 9049.046]
+        p90: [9319.318, 10677.034]
+        p99: [9787.322, null]
+        mean: [8549.536, 9002.635]
     allBack:
       count: 40
       unended: 0
-      mean: 9532.215
-      p50: 8962.527
-      p90: 10893.789
-      p99: 17051.897
+      mean: 8967.683
+      p50: 8805.689
+      p90: 9632.376
+      p99: 12066.967
       intervals:
-        p50: [8728.937, 9294.861]
-        p90: [9615.145, 18722.402]
-        p99: [12955.612, null]
-        mean: [8891.916, 10172.513]
+        p50: [8529.574, 9124.688]
+        p90: [9373.671, 12955.613]
+        p99: [10042.944, null]
+        mean: [8675.972, 9259.394]
   withoutMaster:
     most:
       value: 1
@@ -165,34 +168,46 @@ shards:
     halfBack:
       count: 40
       unended: 0
-      mean: 8672.163
-      p50: 8748.969
-      p90: 9545.172
-      p99: 9943.166
+      mean: 8675.334
+      p50: 8747.257
+      p90: 9545.173
+      p99: 9942.645
       intervals:
-        p50: [8370.918, 9019.9]
-        p90: [9199.365, 10042.94]
+        p50: [8387.261, 9019.9]
+        p90: [9258.814, 10042.085]
         p99: [9675.385, null]
-        mean: [8434.189, 8910.137]
+        mean: [8436.887, 8913.781]
     allBack:
       count: 40
       unended: 0
-      mean: 8672.163
-      p50: 8748.969
-      p90: 9545.172
-      p99: 9943.166
+      mean: 8675.334
+      p50: 8747.257
+      p90: 9545.173
+      p99: 9942.645
       intervals:
-        p50: [8370.918, 9019.9]
-        p90: [9199.365, 10042.94]
+        p50: [8387.261, 9019.9]
+        p90: [9258.814, 10042.085]
         p99: [9675.385, null]
-        mean: [8434.189, 8910.137]
+        mean: [8436.887, 8913.781]
   moments:
     -
       time: 0
       withoutWrites: [0, 0, 0]
       withoutMaster: [0, 0, 0]
     -
-      time: 500
+      time: 200
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 400
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 600
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 800
       withoutWrites: [1, 1, 1]
       withoutMaster: [0, 0, 0]
     -
@@ -200,15 +215,39 @@ shards:
       withoutWrites: [1, 1, 1]
       withoutMaster: [0, 0, 1]
     -
-      time: 1500
+      time: 1200
       withoutWrites: [1, 1, 1]
       withoutMaster: [0, 1, 1]
+    -
+      time: 1400
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [0, 1, 1]
+    -
+      time: 1600
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 1800
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
     -
       time: 2000
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 2500
+      time: 2200
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 2400
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 2600
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 2800
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
@@ -216,7 +255,19 @@ shards:
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 3500
+      time: 3200
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 3400
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 3600
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 3800
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
@@ -224,7 +275,19 @@ shards:
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 4500
+      time: 4200
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 4400
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 4600
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 4800
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
@@ -232,7 +295,19 @@ shards:
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 5500
+      time: 5200
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 5400
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 5600
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 5800
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
@@ -240,7 +315,19 @@ shards:
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 6500
+      time: 6200
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 6400
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 6600
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 6800
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
@@ -248,7 +335,19 @@ shards:
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 7500
+      time: 7200
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [0, 1, 1]
+    -
+      time: 7400
+      withoutWrites: [1, 1, 3]
+      withoutMaster: [0, 1, 1]
+    -
+      time: 7600
+      withoutWrites: [1, 1, 3]
+      withoutMaster: [0, 1, 1]
+    -
+      time: 7800
       withoutWrites: [1, 1, 3]
       withoutMaster: [0, 1, 1]
     -
@@ -256,43 +355,47 @@ shards:
       withoutWrites: [1, 3, 3]
       withoutMaster: [0, 1, 1]
     -
-      time: 8500
+      time: 8200
       withoutWrites: [0, 1, 3]
       withoutMaster: [0, 1, 1]
+    -
+      time: 8400
+      withoutWrites: [0, 1, 3]
+      withoutMaster: [0, 1, 1]
+    -
+      time: 8600
+      withoutWrites: [0, 1, 3]
+      withoutMaster: [0, 1, 1]
+    -
+      time: 8800
+      withoutWrites: [0, 0, 3]
+      withoutMaster: [0, 0, 1]
     -
       time: 9000
       withoutWrites: [0, 0, 3]
       withoutMaster: [0, 0, 1]
     -
-      time: 9500
+      time: 9200
       withoutWrites: [0, 0, 3]
       withoutMaster: [0, 0, 1]
+    -
+      time: 9400
+      withoutWrites: [0, 0, 3]
+      withoutMaster: [0, 0, 1]
+    -
+      time: 9600
+      withoutWrites: [0, 0, 1]
+      withoutMaster: [0, 0, 1]
+    -
+      time: 9800
+      withoutWrites: [0, 0, 0]
+      withoutMaster: [0, 0, 0]
     -
       time: 10000
       withoutWrites: [0, 0, 0]
       withoutMaster: [0, 0, 0]
     -
-      time: 10500
-      withoutWrites: [0, 0, 0]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 11000
-      withoutWrites: [0, 0, 0]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 11500
-      withoutWrites: [0, 0, 0]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 12000
-      withoutWrites: [0, 0, 0]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 12500
-      withoutWrites: [0, 0, 0]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 13000
+      time: 10200
       withoutWrites: [0, 0, 0]
       withoutMaster: [0, 0, 0]
   fullCoverage: true
@@ -381,52 +484,52 @@ fatalMachines:
     p95: [2, null]
     p99: [2, null]
 stalledServers:
-  mean: 0.55
+  mean: 0.325
   p50: 0
   p90: 2
-  p95: 2.05
-  p99: 3.61
+  p95: 2
+  p99: 2
   intervals:
-    mean: [0.219, 0.881]
+    mean: [0.103, 0.547]
     p50: [0, 0]
-    p90: [2, 4]
-    p95: [2, null]
+    p90: [0, 2]
+    p95: [1, null]
     p99: [2, null]
 longestStall:
-  mean: 31.855
+  mean: 24.594
   p50: 0
-  p90: 127.578
-  p95: 140.42
-  p99: 153.852
+  p90: 114.66
+  p95: 131.084
+  p99: 152.31
   intervals:
-    mean: [13.803, 49.908]
+    mean: [8.449, 40.739]
     p50: [0, 0]
-    p90: [111.638, 160.038]
-    p95: [121.475, null]
-    p99: [140.222, null]
+    p90: [0, 160.038]
+    p95: [110.112, null]
+    p99: [130.603, null]
 readOutage:
-  mean: 7670.756
-  p50: 7676.219
-  p90: 8366.18
-  p95: 8692.446
-  p99: 8985.441
+  mean: 7660.193
+  p50: 7676.22
+  p90: 8360.889
+  p95: 8692.403
+  p99: 8985.814
   intervals:
-    mean: [7482.744, 7858.769]
-    p50: [7406.235, 7829.596]
-    p90: [8103.297, 9052.213]
-    p95: [8281.195, null]
+    mean: [7468.743, 7851.642]
+    p50: [7404.328, 7807.011]
+    p90: [8216.862, 9053.371]
+    p95: [8281.196, null]
     p99: [8682.522, null]
 readOutageWithReplicas:
-  mean: 921.453
-  p50: 888.14
-  p90: 1166.86
+  mean: 923.031
+  p50: 901.039
+  p90: 1166.111
   p95: 1252.536
-  p99: 1266.162
+  p99: 1265.64
   intervals:
-    mean: [849.903, 993.003]
-    p50: [836.106, 1020.56]
-    p90: [1071.166, 1270.989]
-    p95: [1161.528, null]
+    mean: [852.939, 993.123]
+    p50: [854.045, 1014.681]
+    p90: [1056.994, 1270.133]
+    p95: [1108.003, null]
     p99: [1252.217, null]
 busAtRest:
   mean: 9325.141
@@ -453,184 +556,184 @@ busHighestAtRest:
     p95: [20544, null]
     p99: [20544, null]
 busBusiest:
-  mean: 15092.347
-  p50: 14736
+  mean: 14941.4
+  p50: 14534.667
   p90: 18034
   p95: 18691.787
   p99: 19163.389
   intervals:
-    mean: [14527.011, 15657.682]
-    p50: [14339.2, 15398.4]
-    p90: [16229.333, 19289.333]
+    mean: [14396.577, 15486.223]
+    p50: [14006.4, 15356]
+    p90: [15408, 19289.333]
     p95: [16312, null]
     p99: [18677.333, null]
 busHighest:
-  mean: 28045.2
+  mean: 28019.2
   p50: 27000
   p90: 32042.4
   p95: 32243.6
   p99: 37137.92
   intervals:
-    mean: [27091.093, 28999.307]
-    p50: [25680, 29464]
+    mean: [27071.5, 28966.9]
+    p50: [26584, 29464]
     p90: [29568, 38960]
     p95: [29568, null]
     p99: [32136, null]
 milestones:
   firstSuspected:
     count: 39
-    mean: 6309.335
+    mean: 6309.346
     p50: 6235.317
-    p90: 7004.366
+    p90: 7004.368
     p95: 7070.042
-    p99: 7490.996
+    p99: 7490.997
     intervals:
-      mean: [6148.474, 6470.197]
-      p50: [6075.756, 6478.574]
-      p90: [6674.832, 7628.601]
-      p95: [6951.582, null]
+      mean: [6148.487, 6470.205]
+      p50: [6075.756, 6478.575]
+      p90: [6674.833, 7628.602]
+      p95: [6951.583, null]
       p99: [7048.215, null]
   lastSuspected:
     count: 39
-    mean: 7552.663
+    mean: 7552.648
     p50: 7703.649
-    p90: 8225.452
+    p90: 8225.453
     p95: 8317.625
     p99: 8562.923
     intervals:
-      mean: [7346.741, 7758.586]
-      p50: [7258.67, 7926.415]
-      p90: [8059.627, 8695.92]
+      mean: [7346.718, 7758.579]
+      p50: [7258.67, 7926.416]
+      p90: [8059.677, 8695.92]
       p95: [8161.622, null]
       p99: [8314.48, null]
   failed:
     count: 39
-    mean: 7871.189
-    p50: 7786.439
+    mean: 7871.199
+    p50: 7786.44
     p90: 8706.163
-    p95: 8786.923
+    p95: 8786.924
     p99: 9328.745
     intervals:
-      mean: [7650.215, 8092.163]
-      p50: [7536.688, 8200.802]
+      mean: [7650.228, 8092.169]
+      p50: [7536.688, 8200.808]
       p90: [8431.005, 9633.169]
       p95: [8546.969, null]
-      p99: [8781.909, null]
+      p99: [8781.91, null]
   stateDown:
     count: 39
-    mean: 7871.189
-    p50: 7786.439
+    mean: 7871.199
+    p50: 7786.44
     p90: 8706.163
-    p95: 8786.923
+    p95: 8786.924
     p99: 9328.745
     intervals:
-      mean: [7650.215, 8092.163]
-      p50: [7536.688, 8200.802]
+      mean: [7650.228, 8092.169]
+      p50: [7536.688, 8200.808]
       p90: [8431.005, 9633.169]
       p95: [8546.969, null]
-      p99: [8781.909, null]
+      p99: [8781.91, null]
   electionScheduled:
     count: 39
-    mean: 7956.76
-    p50: 7927.218
+    mean: 7957.573
+    p50: 7927.219
     p90: 8802.528
     p95: 8861.847
-    p99: 9421.365
+    p99: 9421.594
     intervals:
-      mean: [7736.062, 8177.457]
-      p50: [7596.707, 8249.717]
-      p90: [8528.279, 9709.264]
-      p95: [8647.765, null]
+      mean: [7736.716, 8178.43]
+      p50: [7596.708, 8250.471]
+      p90: [8528.28, 9709.634]
+      p95: [8647.876, null]
       p99: [8851.871, null]
   electionStarted:
     count: 39
-    mean: 8720.706
-    p50: 8723.535
-    p90: 9491.174
-    p95: 9759.03
-    p99: 10364.633
+    mean: 8721.519
+    p50: 8721.747
+    p90: 9491.175
+    p95: 9758.945
+    p99: 10364.892
     intervals:
-      mean: [8486.627, 8954.786]
-      p50: [8346.337, 9034.068]
-      p90: [9241.846, 10614.112]
+      mean: [8487.341, 8955.697]
+      p50: [8345.91, 9034.069]
+      p90: [9242.247, 10615.054]
       p95: [9461.218, null]
-      p99: [9736.968, null]
+      p99: [9736.969, null]
   promoted:
     count: 39
-    mean: 8756.629
-    p50: 8742.44
-    p90: 9527.417
-    p95: 9786.592
-    p99: 10402.391
+    mean: 8760.619
+    p50: 8739.016
+    p90: 9527.418
+    p95: 9786.507
+    p99: 10402.784
     intervals:
-      mean: [8525.525, 8987.732]
-      p50: [8358.837, 9076.801]
-      p90: [9255.638, 10658.482]
+      mean: [8529.047, 8992.19]
+      p50: [8375.18, 9076.802]
+      p90: [9307.923, 10659.641]
       p95: [9494.949, null]
-      p99: [9764.596, null]
+      p99: [9764.597, null]
   healed:
     count: 39
-    mean: 8779.166
-    p50: 8752.97
-    p90: 9546.827
-    p95: 9813.093
-    p99: 10435.833
+    mean: 8782.658
+    p50: 8749.546
+    p90: 9546.828
+    p95: 9813.009
+    p99: 10436.226
     intervals:
-      mean: [8547.181, 9011.15]
-      p50: [8371.296, 9086.849]
-      p90: [9268.15, 10676.112]
+      mean: [8550.398, 9014.918]
+      p50: [8387.639, 9086.849]
+      p90: [9319.332, 10677.27]
       p95: [9536.96, null]
-      p99: [9787.459, null]
+      p99: [9787.46, null]
   demoted:
     count: 39
-    mean: 14027.727
-    p50: 13705.595
-    p90: 18848.342
-    p95: 19549.19
-    p99: 21778.402
+    mean: 14026.719
+    p50: 13705.413
+    p90: 18847.743
+    p95: 19549.193
+    p99: 21778.463
     intervals:
-      mean: [12900.839, 15154.614]
-      p50: [12216.996, 15426.259]
-      p90: [16583.604, 22998.62]
+      mean: [12899.72, 15153.718]
+      p50: [12217.134, 15427.941]
+      p90: [16583.604, 22998.719]
       p95: [18608.791, null]
-      p99: [19522.709, null]
+      p99: [19522.712, null]
   resynchronised:
     count: 39
-    mean: 19879.17
-    p50: 19626.764
-    p90: 24645.131
-    p95: 25209.551
-    p99: 27905.421
+    mean: 19875.841
+    p50: 19649.594
+    p90: 24642.804
+    p95: 25209.293
+    p99: 27905.242
     intervals:
-      mean: [18756.636, 21001.704]
-      p50: [18437.955, 21484.833]
-      p90: [21783.996, 28861.054]
-      p95: [24535.699, null]
-      p99: [25083.253, null]
+      mean: [18756.91, 20994.771]
+      p50: [18269.485, 21484.834]
+      p90: [21799.922, 28860.765]
+      p95: [24534.573, null]
+      p99: [25082.967, null]
 cases:
   -
     case: "median"
     replication: 2
-    anySlotUnserved: 8723.533
+    anySlotUnserved: 8723.534
     unended: false
     recovered: true
     milestones:
       firstSuspected: 6163.838
-      lastSuspected: 7580.214
-      failed: 7946.876
-      stateDown: 7946.876
-      electionScheduled: 8037.94
-      electionStarted: 8640.63
-      promoted: 8666.982
-      healed: 8747.341
-      demoted: 15278.902
-      resynchronised: 21774.898
+      lastSuspected: 7580.215
+      failed: 7946.877
+      stateDown: 7946.877
+      electionScheduled: 8037.941
+      electionStarted: 8640.631
+      promoted: 8666.983
+      healed: 8747.342
+      demoted: 15278.903
+      resynchronised: 21776.018
     unserved:
-      - [69.356, 8792.889]
+      - [69.356, 8792.89]
   -
     case: "99th percentile"
     replication: 33
-    anySlotUnserved: 10565.911
+    anySlotUnserved: 10567.07
     unended: false
     recovered: true
     milestones:
@@ -638,14 +741,14 @@ cases:
       lastSuspected: 8695.92
       failed: 9633.169
       stateDown: 9633.169
-      electionScheduled: 9709.264
-      electionStarted: 10614.112
-      promoted: 10658.482
-      healed: 10676.112
-      demoted: 10675.682
-      resynchronised: 16023.223
+      electionScheduled: 9709.634
+      electionStarted: 10615.054
+      promoted: 10659.641
+      healed: 10677.27
+      demoted: 10676.841
+      resynchronised: 16033.578
     unserved:
-      - [142.424, 10708.335]
+      - [142.424, 10709.494]
 placement:
   probability: 1
   workers:
@@ -743,13 +846,13 @@ bestChange:
   measure: "some slot takes no writes, p50"
   unit: "ms"
   before:
-    value: 8709.536053
-    interval: [8361.428933, 8999.55757]
+    value: 8711.736853
+    interval: [8389.709348, 8991.157335]
   after:
-    value: 105.807073
-    interval: [63.375441, 167.557609]
+    value: 106.685468
+    interval: [63.375441, 173.175721]
   apply: ["# if the servers have a password: set REDISCLI_AUTH in the container's env, or redis-cli gets NOAUTH", "# in the StatefulSet's spec.template.spec.containers, next to the image", "lifecycle:", "  preStop:", "    exec:", "      command:", "        - sh", "        - -c", "        - |", "          # rehearse-handover v4", "          role() { redis-cli ROLE | head -n 1; }", "          fail() { echo \"preStop: no handover: $1\" | tee /dev/termination-log /proc/1/fd/1; exit 1; }", "          hand_over() (", "            role=$(role)", "            [ \"$role\" != slave ] || exit 0", "            [ \"$role\" = master ] || fail \"ROLE answered: $role\"", "            nodes=$(redis-cli CLUSTER NODES)", "            id=$(echo \"$nodes\" | grep ' myself,' | cut -d ' ' -f 1)", "            replicas=$(echo \"$nodes\" | grep -E \" slave(,nofailover)? $id \" | cut -d ' ' -f 2 | cut -d @ -f 1)", "            reason='no replica is in sync'", "            for replica in $replicas; do", "              peer=$(echo \"$replica\" | sed 's/\\(.*\\):/-h \\1 -p /')", "              timeout 2 redis-cli $peer INFO replication | grep -q ^master_link_status:up || continue", "              reply=$(timeout 2 redis-cli $peer CLUSTER FAILOVER)", "              reason=\"the replica answered: ${reply:-nothing}\"", "              [ \"$reply\" = OK ] || continue", "              reason='the replica did not take over'", "              for turn in $(seq 100); do [ \"$(role)\" != slave ] || break 2; sleep 0.1; done", "            done", "            [ \"$(role)\" = slave ] || fail \"$reason\"", "            # Clients learn of the new master from this server.", "            sleep 12", "          )", "          hand_over"]
-  outage: 105.807
+  outage: 106.685
   picture:
     machines:
       -
@@ -887,7 +990,7 @@ bestChange:
         server: "redis-app-0"
         state: "frozen"
       -
-        time: 31629.063
+        time: 31629.064
         server: "redis-app-0"
         state: "running"
 picture:
@@ -992,37 +1095,37 @@ picture:
       master: null
       clients: "no route to host"
     -
-      time: 7982.446
+      time: 7982.447
       slots: "0-5461"
       master: null
       clients: "CLUSTERDOWN"
     -
-      time: 7982.495
+      time: 7982.496
       slots: "5462-10922"
       master: null
       clients: "CLUSTERDOWN"
     -
-      time: 8666.982
+      time: 8666.983
       server: "redis-app-3"
       role: "master"
       shard: 1
     -
-      time: 8745.441
+      time: 8745.442
       slots: "10923-16383"
       master: "redis-app-3"
       clients: "OK"
     -
-      time: 8790.514
+      time: 8790.515
       slots: "5462-10922"
       master: "redis-app-1"
       clients: "OK"
     -
-      time: 8792.889
+      time: 8792.89
       slots: "0-5461"
       master: "redis-app-2"
       clients: "OK"
     -
-      time: 11766.063
+      time: 11766.064
       server: "redis-app-0"
       machine: null
     -
@@ -1030,7 +1133,7 @@ picture:
       server: "redis-app-0"
       machine: "node1"
     -
-      time: 14791.176
+      time: 14791.177
       server: "redis-app-0"
       state: "loading"
     -
@@ -1038,16 +1141,16 @@ picture:
       server: "redis-app-0"
       state: "running"
     -
-      time: 15278.902
+      time: 15278.903
       server: "redis-app-0"
       role: "replica"
       shard: 1
     -
-      time: 21413.655
+      time: 21414.775
       server: "redis-app-0"
       state: "frozen"
     -
-      time: 21491.664
+      time: 21492.784
       server: "redis-app-0"
       state: "running"
 intervention: null
@@ -1055,6 +1158,96 @@ keys:
   count: 150000
   writesPerSecond: 200
   shards: 3
+requests:
+  perSecond: 1700
+  quantile: "p99"
+  target: 10
+  timeout: 1000
+  failed: 5825
+  timedOut: 102
+  lastingPerSecond: 0
+  before:
+    threadLoad: 0.0121
+    latency: 0.072
+  degraded:
+    threadLoad: 0.0121
+    latency: 0.072
+  resync:
+    threadLoad: 0.0121
+    latency: 0.072
+  periods:
+    -
+      from: 0
+      to: 150
+      phase: "downtime"
+      threadLoad: 0.0121
+      latency: 0.072
+      failed: 0
+      timedOut: 6
+    -
+      from: 150
+      to: 1350
+      phase: "downtime"
+      threadLoad: 0.0121
+      latency: 0.072
+      failed: 0
+      timedOut: 96
+    -
+      from: 1350
+      to: 7950
+      phase: "downtime"
+      threadLoad: 0.0096
+      latency: 0.07
+      failed: 4489
+      timedOut: 0
+    -
+      from: 7950
+      to: 8550
+      phase: "downtime"
+      threadLoad: 0
+      latency: 0
+      failed: 987
+      timedOut: 0
+    -
+      from: 8550
+      to: 8700
+      phase: "downtime"
+      threadLoad: 0.0121
+      latency: 0.072
+      failed: 255
+      timedOut: 0
+    -
+      from: 8700
+      to: 8850
+      phase: "degraded"
+      threadLoad: 0.0121
+      latency: 0.072
+      failed: 94
+      timedOut: 0
+    -
+      from: 8850
+      to: 15150
+      phase: "degraded"
+      threadLoad: 0.0121
+      latency: 0.072
+      failed: 0
+      timedOut: 0
+    -
+      from: 15150
+      to: 21750
+      phase: "resync"
+      threadLoad: 0.0121
+      latency: 0.072
+      failed: 0
+      timedOut: 0
+    -
+      from: 21750
+      to: 600000
+      phase: "recovered"
+      threadLoad: 0.0121
+      latency: 0.072
+      failed: 0
+      timedOut: 0
 command: "rehearse run models/two-nodes-six-pods --scenario delete-pod --runs 40 --seed 1"
 inputs:
   digest: "177c6c8b2419f241e12d050dfa47d5dff13e92533a0f95e3be23455b6643e6e6"
@@ -1375,7 +1568,7 @@ assumptions:
     value: "40s"
     source: "the default of v1.17"
     kind: "stated"
-notModelled: ["The individual steps of a resharding, and atomic slot migration: moving the keys takes time, and then all slots change owner at once.", "Servers that Valkey 8.1 and later re-add automatically after CLUSTER RESET or FORGET.", "Pod preemption, per-worker volume limits, kubelet evictions and cluster autoscaling.", "Memory outside full resyncs: an AOF rewrite or a snapshot kills no server. Fork pauses are simulated only in tradeoff and advise, with the durations in environment.disturbances.", "Bursts of writes, and shards of different sizes: all are as large and as busy as the busiest.", "CPU use by other pods on the worker, unless environment.process.busyNeighbours is set.", "The bandwidth that clients use, and packet loss other than a complete cut.", "NFS: freezes are underestimated if round trips take 1 s or more, and a SIGKILL after an AOF rewrite is simulated as if there had been no rewrite.", "Releases after Valkey 9.2 and Redis 8.12."]
+notModelled: ["The individual steps of a resharding, and atomic slot migration: moving the keys takes time, and then all slots change owner at once.", "Servers that Valkey 8.1 and later re-add automatically after CLUSTER RESET or FORGET.", "Pod preemption, per-worker volume limits, kubelet evictions and cluster autoscaling.", "Memory outside full resyncs: an AOF rewrite or a snapshot kills no server. Fork pauses count only for latency and false failovers.", "Bursts of writes. Unless the workload lists its shards, each is as large and as busy as the busiest.", "CPU use by other pods on the worker, unless environment.process.busyNeighbours is set.", "The bandwidth that clients use, and packet loss other than a complete cut.", "NFS: freezes are underestimated if round trips take 1 s or more, and a SIGKILL after an AOF rewrite is simulated as if there had been no rewrite.", "Releases after Valkey 9.2 and Redis 8.12."]
 validation:
   status: "not validated against your cluster"
   evidence: ["The protocol was validated against 192 trials on real Redis 7.0.15 clusters on loopback (SIGKILL, SIGSTOP or SIGTERM of one master; node timeout 5 s): no milestone's times differ significantly from the simulated ones (Kolmogorov-Smirnov test, 1 % level).", "The validation report (reports/live.html) compares every state transition with at least 72 trials of each of 7 faults on Redis 7.0.15 and on Valkey 9.1, and lists the disagreements.", "The Kubernetes v1.17 scheduler passes the upstream test cases. Kubelets and controllers were validated on Kubernetes 1.20: with 157 deleted and 27 killed masters, no stage's times differ significantly from the simulated ones (1 % level). On Kubernetes 1.34, the median downtime of these faults was within 0.3 s of the forecast.", "The effects of NFS storage are based on measurements of Redis 7.0.15 on a real NFS server.", "Before you rely on a number, record your own cluster (rehearse record) and validate the simulation against it (rehearse replay)."]
