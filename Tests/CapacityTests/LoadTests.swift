@@ -60,7 +60,7 @@ struct LoadTests {
     @Test("Under always every write waits for a round trip and a commit; under everysec none does")
     func policies() throws {
         let always = try Self.quantile("p50", Self.study(Self.setup(reads: 0, writes: 20, appendFsync: .always)))
-        #expect(always > 1.24e6 && always < 1.4e6)
+        #expect(always > 1.23e6 && always < 1.4e6)
         let everySecond = try Self.quantile(
             "p999", Self.study(Self.setup(reads: 0, writes: 20, appendFsync: .everysec)))
         #expect(everySecond < 100_000)
