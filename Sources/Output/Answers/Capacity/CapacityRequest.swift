@@ -40,25 +40,7 @@ package struct CapacityRequest {
     package func answer() throws -> (answer: Answer<CapacityResult>, conditions: [OverviewResult.Condition]) {
         let (loaded, measured) = try load()
         input.host.willSimulate(context: "It happened in capacity of \(input.name) with --seed \(options.seed).")
-        // This throws if a directive that sizing needs is invalid.
-        _ = try loaded.sizingDirectives()
-        guard let model = CapacityModel(loaded.model), loaded.model.workload?.isSizeKnown == true || model.showsLoad
-        else {
-            throw ModelError([
-                Diagnostic(
-                    at: loaded.demandLocation, "no workload", "the number of keys, reads and writes is not set",
-                    instead: "add --set demand.keys=2M, pass a file with --demand, or measure a live cluster with "
-                        + "--from HOST:PORT")
-            ])
-        }
-        guard model.demand.peak.factor == 1 || model.demand.reads.value + model.demand.writes.value > 0 else {
-            throw ModelError([
-                Diagnostic(
-                    at: loaded.demandLocation, "no requests at the peak",
-                    "a peak is a multiple of the normal load, and the workload has neither reads nor writes",
-                    instead: "measure while clients are active, or set demand.reads and demand.writes")
-            ])
-        }
+        let model = try Self.capacityModel(of: loaded)
         let plan = CapacityPlan(
             model, seed: UInt64(options.seed), runCount: options.runCount, shouldStop: options.shouldStop)
         let isDecided = CapacityHeadline(plan: plan, months: months).outcome != .unknown
@@ -97,6 +79,30 @@ package struct CapacityRequest {
             fixes: [resizing?.proposal].compactMap(\.self), reader: input.patchReader(of: loaded), input: input,
             preview: .init(command: "capacity", options: arguments), omission: resizing?.omission)
         return (Answer(result: result, patch: patch, isComplete: !input.host.isInterrupted), conditions)
+    }
+
+    /// - Throws: if the input has no workload that can be sized.
+    private static func capacityModel(of loaded: LoadedModel) throws -> CapacityModel {
+        // This throws if a directive that sizing needs is invalid.
+        _ = try loaded.sizingDirectives()
+        guard let model = CapacityModel(loaded.model), loaded.model.workload?.isSizeKnown == true || model.showsLoad
+        else {
+            throw ModelError([
+                Diagnostic(
+                    at: loaded.demandLocation, "no workload", "the number of keys, reads and writes is not set",
+                    instead: "add --set demand.keys=2M, pass a file with --demand, or measure a live cluster with "
+                        + "--from HOST:PORT")
+            ])
+        }
+        guard model.demand.peak.factor == 1 || model.demand.reads.value + model.demand.writes.value > 0 else {
+            throw ModelError([
+                Diagnostic(
+                    at: loaded.demandLocation, "no requests at the peak",
+                    "a peak is a multiple of the normal load, and the workload has neither reads nor writes",
+                    instead: "measure while clients are active, or set demand.reads and demand.writes")
+            ])
+        }
+        return model
     }
 
     /// Simulates the events that depend on the workload, and finds the workload at which each one fails (its breaking
