@@ -110,7 +110,8 @@ struct ReadmeTests {
             at: scratch.url.appending(path: "models"), withDestinationURL: Tool.package.appending(path: "models"))
         for name in ["cluster.yaml", "my.yaml"] { try scratch.write(name, ClusterDump().text) }
         try scratch.write("nodes.txt", ClusterDump.roles())
-        let result = try Tool.shell("\"$REHEARSE\" \(command)\(fewer)", in: scratch.url)
+        // An example's history has dates, so its answer depends on the current one.
+        let result = try Tool.shell("SOURCE_DATE_EPOCH=1798675200 \"$REHEARSE\" \(command)\(fewer)", in: scratch.url)
         #expect(statuses.contains(result.status), "\(command): \(result.errors)")
         #expect(!result.output.isEmpty)
     }
