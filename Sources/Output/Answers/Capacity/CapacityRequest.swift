@@ -68,7 +68,7 @@ package struct CapacityRequest {
         let order = purchase.map {
             OrderText(
                 purchase: $0, isDecided: isDecided, start: model.demand.asOf ?? loaded.today,
-                failingEvents: report.failingEvents ?? [])
+                failingEvents: report.failingEvents ?? [], breakingPoints: report.eventLimits)
         }
         if !input.host.isInterrupted { (result.order, result.cures) = (order?.order, order?.cures) }
         if input.host.isInterrupted { result.interrupted = true }

@@ -14,6 +14,7 @@ struct OrderText {
     let start: CivilDate?
     /// The IDs of the events that today's cluster does not survive, whatever its workload is.
     let failingEvents: [String]
+    let breakingPoints: [EventLimit]
 
     private static let secondsPerMonth = 30.436_875 * 86_400
 
@@ -31,7 +32,11 @@ struct OrderText {
         let early = purchase.plan.limits.filter { limit in
             (limit.limit.kind == .eviction) == purchase.preventsEviction && limit.months ?? .infinity <= period
         }.compactMap { dates[$0.limit.name]?.earliest }
-        return early.reduce(purchase.monthsLeft ?? 0, min)
+        // A simulated resync has delays that the formulas leave out, so it can fail sooner than they say.
+        let failedResyncs = breakingPoints.filter {
+            !purchase.preventsEviction && ResyncFailure(rawValue: $0.cause) != nil
+        }
+        return (early + failedResyncs.compactMap(\.months)).reduce(purchase.monthsLeft ?? 0, min)
     }
 
     private func text(of option: SizeOption) -> CureText {
