@@ -460,7 +460,8 @@ let package = Package(
             name: "measure-capacity", dependencies: ["CapacityChecks", "Capacity"], path: path("measure-capacity"),
             swiftSettings: settings()),
         // The traits that mark slow suites.
-        .target(name: "TestTraits", path: "Tests/TestTraits", swiftSettings: settings()),
+        .target(
+            name: "TestTraits", dependencies: ["OperatingSystem"], path: "Tests/TestTraits", swiftSettings: settings()),
         tests("OperatingSystemTests", []),
         tests("ParallelismTests", ["Parallelism"]),
         tests("DiscreteEventTests", ["DiscreteEvent", "Statistics"]),

@@ -1,5 +1,6 @@
 import Foundation
 import Synchronization
+import TestTraits
 import Testing
 
 @testable import LiveCluster
@@ -48,8 +49,7 @@ struct PodTests {
     /// A fake kubectl for the test.
     private func kubectl(_ script: String, in directory: borrowing ScratchDirectory) throws -> String {
         let path = directory.path(of: "kubectl")
-        try "#!/bin/sh\n\(script)\n".write(toFile: path, atomically: true, encoding: .utf8)
-        try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: path)
+        try writeScript("#!/bin/sh\n\(script)\n", to: path)
         return path
     }
 

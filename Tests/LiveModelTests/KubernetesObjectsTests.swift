@@ -1,4 +1,5 @@
 import Foundation
+import TestTraits
 import Testing
 
 @testable import LiveModel
@@ -40,8 +41,7 @@ struct KubernetesObjectsTests {
             esac
             """
         let path = url.path + "/kubectl"
-        try Data(script.utf8).write(to: URL(filePath: path))
-        try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: path)
+        try writeScript(script, to: path)
         try body(path)
     }
 

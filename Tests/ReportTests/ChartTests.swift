@@ -97,8 +97,7 @@ struct ChartTests {
         try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
         defer { try? FileManager.default.removeItem(at: directory) }
         let program = directory.appending(path: "gnuplot").path
-        try Data("#!/bin/sh\necho broken >&2\nexit 3\n".utf8).write(to: URL(filePath: program))
-        try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: program)
+        try writeScript("#!/bin/sh\necho broken >&2\nexit 3\n", to: program)
         #expect(throws: Gnuplot.Failure.failed("broken")) { try Gnuplot(searching: directory.path).draw("plot x") }
     }
 }
