@@ -131,12 +131,13 @@ struct ResultReportTests {
         try checkRepetition(reported)
     }
 
-    @Test("capacity: the verdict, and sizes in the units of the terminal")
+    @Test("capacity: the order, the verdict, and sizes in the units of the terminal")
     func capacity() throws {
         let result = try SavedResult(pinned: "capacity")
         let reported = try report(of: result)
         let verdict = try #require(reported.json["verdict"] as? String)
-        #expect(reported.page.contains("**\(MarkdownText.escaped(verdict))**"))
+        let order = try #require((reported.json["order"] as? [String: Any])?["summary"] as? String)
+        #expect(reported.page.contains("**\(MarkdownText.escaped(order))**\n\n\(MarkdownText.escaped(verdict))"))
         let terminal = result.markdown(isWide: true)
         for server in try reported.list("servers") {
             let memory = try #require(server["memory"] as? [String: Any])
