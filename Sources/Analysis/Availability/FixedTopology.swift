@@ -7,7 +7,7 @@ import SystemModel
 /// The facts about a cluster that stay the same throughout a `YearSimulation`; `Layout` has those that change. Workers
 /// are indices into `workerNames`, and servers are indices into `state.servers`.
 final class FixedTopology {
-    /// The most that are simulated.
+    /// The most calls of long commands that a year simulates on average.
     private static let longCommandsPerYear: Double = 50
 
     let state: ClusterState
@@ -44,7 +44,7 @@ final class FixedTopology {
     /// instead: the whole would take minutes, and without data the drains don't affect each other.
     let simulatesUpgrades: Bool
 
-    /// The calls of long commands that each simulated one stands for. There may be millions in a year.
+    /// A year may have millions of calls of long commands, so only some are simulated. Each counts this many times.
     let callsPerLongCommand: Int
     private let hasLongCommands: Bool
 

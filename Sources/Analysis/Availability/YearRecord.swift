@@ -66,7 +66,8 @@ struct YearRecord {
 
     /// Records one interruption, cut off at the end of the year and divided among the months that it overlaps.
     ///
-    /// - Parameter repeats: the interruptions of this length that it stands for.
+    /// - Parameter repeats: how many times the interruption is counted. The repetitions follow each other without a
+    ///   gap.
     mutating func add(_ cause: DowntimeCause, from start: Double, for length: Double, repeats: Int) {
         let end = min(start + length * Double(repeats), Arrivals.secondsPerYear)
         let monthLength = Arrivals.secondsPerYear / 12

@@ -201,7 +201,8 @@ final class YearSimulation {
 
     private func add(_ cause: DowntimeCause, from start: Double, for length: Double) {
         if cause == .brief(.slowCommand) {
-            // The calls that one stands for take days if they are frequent, and must not overlap the previous ones.
+            // A call that is counted many times can last for days. It starts after the previous one has ended, so that
+            // the total can't exceed the year.
             let begin = max(start, longCommandsEnd)
             longCommandsEnd = begin + length * Double(topology.callsPerLongCommand)
             record.add(cause, from: begin, for: length, repeats: topology.callsPerLongCommand)

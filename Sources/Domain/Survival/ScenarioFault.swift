@@ -43,8 +43,8 @@ extension ClusterState {
         return harm(in: situation, losing: isOn(actions.flatMap(\.workers), in: situation))
     }
 
-    /// The standard faults whose missing evidence a scenario needs too. A crash stands for the steps that resemble
-    /// none.
+    /// The standard faults that a scenario's steps resemble. Its verdict needs the same evidence as theirs. A crash is
+    /// always included, for the steps that resemble no standard fault.
     func parts(of fault: ScenarioFault) -> [Fault] { (fault.kinds + [.crash]).flatMap(faults(of:)) }
 }
 

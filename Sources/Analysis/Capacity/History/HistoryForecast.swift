@@ -51,7 +51,7 @@ package struct HistoryForecast: Sendable {
 
     package subscript(metric: Metric) -> SeriesForecast? { forecasts[metric] }
 
-    /// The metrics that stand for the data and for the writes.
+    /// The metrics from which the growth of the data and of the writes is taken. Keys and stream bytes are fallbacks.
     package var dataMetric: Metric { forecasts[.memory] == nil ? .keys : .memory }
     package var writeMetric: Metric { forecasts[.writes] == nil ? .streamBytes : .writes }
 

@@ -9,8 +9,9 @@ package enum EventLoopCosts {
     /// One turn of the loop: waking up, polling the sockets, and the work before it sleeps again. This is its cost
     /// after 100 µs of idle time, as on a server at about a tenth of its throughput.
     package static let turn = 1.8
-    /// The cost of a turn after other mean idle times, in seconds. It grows as the core's caches get cold. It goes on
-    /// growing after the last one, but counting on that would overrate servers whose cores wake up faster.
+    /// Mean idle times in seconds, each with the cost of the turn that follows. The cost grows with the idle time,
+    /// probably because the core's caches get cold. It goes on growing after the last entry, but counting on that would
+    /// overrate servers whose cores wake up faster.
     private static let turnsAfterIdle: [(idle: Double, cost: Double)] = [(30e-6, 1.3), (100e-6, turn), (300e-6, 2.8)]
     /// Parsing and dispatching one command, which `INFO commandstats` does not count.
     package static let dispatch = 0.07

@@ -20,7 +20,7 @@ package struct AppendOnlyStorage {
     /// The fsyncs of all servers and children so far.
     package var syncCount: Int { storage.syncCount }
 
-    /// The mean time that a disk has spent on them.
+    /// The time spent on those fsyncs, ns: by the NFS server's disk, or on average by each server's local disk.
     package var busyTime: Double {
         storage.onNFS ? Double(storage.server.commitTime) : Double(storage.localSyncTime) / Double(storage.loads.count)
     }

@@ -37,7 +37,7 @@ struct ClusterDays {
     /// The days whose shards are not those of the cluster.
     private(set) var mismatches: [Day]
 
-    /// A move of less than this fraction of the data can't be told from the daily variation.
+    /// If less than this fraction of the data moves between shards, it looks like the normal daily variation.
     private static let leastMove: Double = 0.05
 
     init(_ all: [Day]) {

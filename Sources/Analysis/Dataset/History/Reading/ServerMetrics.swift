@@ -18,7 +18,7 @@ struct ServerMetrics {
     /// The metrics whose figure for a shard is the largest of its servers'.
     private(set) var figures: [LoadHistory.Metric: Figures] = [:]
     private(set) var reads = ByRole()
-    /// Those of masters.
+    /// The writes of masters only, because replicas count the same commands again.
     private(set) var writes = Figures()
     /// All commands. They are read only if the exporter does not count each kind.
     private(set) var commands = ByRole()
