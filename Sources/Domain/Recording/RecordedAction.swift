@@ -1,6 +1,8 @@
 /// An action on a cluster, by its name in a recording's notes.
 package enum RecordedAction: String, Sendable, CaseIterable {
     case kill, terminate, freeze, cut, loseVolume
+    /// Some of the targets' packets are dropped. The note's `mode` says which.
+    case dropPackets
     /// The actions that end a fault.
     case start, thaw, heal
     /// Operator commands.

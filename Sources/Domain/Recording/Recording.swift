@@ -184,7 +184,7 @@ package struct Note: Sendable, Equatable {
     /// For an automated note, the `RecordedAction` word and the nodes that it hit.
     package var action: String?
     package var targets: [NodeName]
-    /// The option of CLUSTER FAILOVER, `force` or `takeover`; nil if it had none.
+    /// The option of CLUSTER FAILOVER, `force` or `takeover`, or the packets that `dropPackets` drops; else nil.
     package var mode: String?
 
     package init(at: Int64, text: String, action: String? = nil, targets: [NodeName] = [], mode: String? = nil) {

@@ -74,6 +74,7 @@ extension Action {
     fileprivate func event(isZonal: Bool) -> FaultKind? {
         switch self {
         case .crashNode, .cutNode: isZonal ? .loseZone : .loseWorker
+        case .dropPackets(_, let drop, _) where !drop.isGrey: isZonal ? .loseZone : .loseWorker
         case .deletePod(.all, _): .restartAll
         case .deletePod, .terminate: .deletePod
         case .kill: .crash

@@ -81,6 +81,10 @@ package struct ActionFacts: Sendable, Equatable {
                 Self(.workerFault, "a host power failure", target, for: duration).causing(.poweredOff)
             case .cutNode(let target, let duration):
                 Self(.workerFault, "a host that is cut off", target, for: duration).causing(.cutOff)
+            case .dropPackets(let target, let drop, let duration):
+                drop.isGrey
+                    ? Self(.networkFault, "a network that drops some packets", target, for: duration)
+                    : Self(.workerFault, "a host that is cut off", target, for: duration).causing(.cutOff)
             case .nfs(_, let target, let duration):
                 Self(.storageFault, "an outage of the NFS server", target, for: duration)
             case .partition(let groups, let duration):
@@ -130,6 +134,14 @@ extension Action {
     package var duration: Int64? { facts.duration }
     package var impact: ActionFacts.Impact { facts.impact }
     package var endsProcess: Bool { if case .ends = impact { true } else { false } }
+    /// The packets of a host or worker that it drops; nil for other actions.
+    package var packetDrop: PacketDrop? {
+        switch self {
+        case .cutNode: PacketDrop()
+        case .dropPackets(_, let drop, _): drop
+        default: nil
+        }
+    }
     /// The workers that it drains.
     package var drainedWorkers: [String] { if case .drain = self { workers } else { [] } }
     /// The workers that the action names.
@@ -139,7 +151,8 @@ extension Action {
     package var victims: Target? {
         switch kind {
         case .serverFault, .workerFault, .storageFault, .maintenance: targets.first
-        case .networkFault, .order, .preparation, .creation: nil
+        case .networkFault: packetDrop == nil ? nil : targets.first
+        case .order, .preparation, .creation: nil
         }
     }
 }

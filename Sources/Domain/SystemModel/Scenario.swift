@@ -61,8 +61,10 @@ package enum Action: Sendable, Equatable {
     case fillDisk(Target, duration: Int64?)
     /// Power loss of a host or worker; a nil duration means permanently.
     case crashNode(Target, duration: Int64?)
-    /// All packets to and from the host or worker are dropped; no connection is reset.
+    /// All packets to and from the host or worker are dropped; no connection is reset. Clients are on the other side.
     case cutNode(Target, duration: Int64?)
+    /// Any other loss of a host's or worker's packets.
+    case dropPackets(Target, PacketDrop, duration: Int64?)
     /// Packets between different groups are dropped.
     case partition([Target], duration: Int64?)
     /// The NFS server, or the path from some processes to it.

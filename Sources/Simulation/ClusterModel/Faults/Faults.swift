@@ -161,7 +161,7 @@ extension ClusterSimulation {
                     if pods == nil { restartLater(p, restart ?? 0, newAddress: false) }
                 }
             }
-        case .cutNode(let target, let duration):
+        case .cutNode(let target, let duration), .dropPackets(let target, _, let duration):
             for p in targets { faults.setVictim(p, wasMaster: nodes[p].isMaster) }
             pods?.isolate(self, nodes: workers(of: target, targets), duration)
             cut(targets, from: complement(targets), duration, isHostWide: true)

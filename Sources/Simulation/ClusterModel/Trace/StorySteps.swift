@@ -37,7 +37,7 @@ extension ClusterSimulation {
         case .crashNode(let target, let duration):
             (losesPower(target, step) ?? "\(location(target)) loses power, with \(targetNames) on it")
                 + durationClause(duration)
-        case .cutNode(let target, let duration):
+        case .cutNode(let target, let duration), .dropPackets(let target, _, let duration):
             (isCutOff(target, step) ?? "\(location(target)) is cut off, with \(targetNames) on it")
                 + durationClause(duration)
         case .partition(_, let duration): "packets between the groups are dropped" + durationClause(duration)
