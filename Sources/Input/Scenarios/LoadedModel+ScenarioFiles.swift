@@ -69,6 +69,14 @@ extension LoadedModel {
                 "without manifests, workers are called hosts",
                 instead: "run \(name.replacing("worker", with: "host"))")
         }
+        if BuiltInScenarios.networkScenarioNames.contains(name), SystemNames(model).nodes.count < 2 {
+            let isKubernetes: Bool = model.kubernetes != nil
+            return Diagnostic(
+                at: location, "no scenario \"\(name)\"",
+                "all servers are on one \(isKubernetes ? "worker" : "host"), so no network lies between them",
+                instead: (isKubernetes ? "add Nodes to the input" : "list the hosts in environment.yaml")
+                    + ", or run cut-link")
+        }
         guard BuiltInScenarios.topologyScenarioNames.contains(name) else { return nil }
         let kind = name == "lose-rack" ? "rack" : "zone"
         let pluralKind = kind + "s"

@@ -12,7 +12,10 @@ import SystemModel
 struct BuiltInScenarios {
     /// The built-in scenarios that apply to the model.
     var files: [ScenarioFile] {
-        let common = serverScenarios + workerScenarios + topologyScenarios() + clusterWideScenarios + storageScenarios
+        let common: [ScenarioFile] = [
+            serverScenarios, workerScenarios, networkScenarios, topologyScenarios(), clusterWideScenarios,
+            storageScenarios,
+        ].flatMap(\.self)
         return names.isKubernetes ? podScenarios + workerTurnoverScenarios + common : common
     }
 
@@ -85,7 +88,7 @@ struct BuiltInScenarios {
             + workerScenarioFile(
                 "drain",
                 "kubectl drain empties a worker. How long are slots without a master, and where do the pods go?",
-                Fault.drain("$node").action.text("node: $node"), hasDuration: false, then: uncordon)
+                Fault.drain("$node").action.text("node: $node"), lasting: nil, then: uncordon)
     }
 
     private var workerTurnoverScenarios: [ScenarioFile] {
@@ -183,9 +186,6 @@ struct BuiltInScenarios {
         return workerScenarioFile(
             "lose-\(noun)", "A \(noun) loses power. Which slots survive, and what comes back?",
             Fault.loseWorker("$node").action.text("node: $node, for: $for"), then: then)
-            + workerScenarioFile(
-                "cut-\(noun)", "A \(noun) is cut off from the network. What keeps working?",
-                "cut: {node: $node, for: $for}", then: then)
     }
 
     /// An administrator's action after the fault. `name` and `description` are those of the parameter that sets its
@@ -200,7 +200,7 @@ struct BuiltInScenarios {
         Intervention(name: "uncordon", description: "when the worker takes pods again", verb: "uncordon: {node: $node}")
     }
 
-    private static let force = Intervention(
+    static let force = Intervention(
         name: "force", description: "when its pods are deleted by force (kubectl delete pod --force)",
         verb: "delete: {node: $node, gracePeriod: 0s}")
 
@@ -229,22 +229,23 @@ struct BuiltInScenarios {
 
     /// One scenario with a `node` parameter, or none if the model has no worker or host.
     ///
-    /// - Parameter hasDuration: whether the worker or host is down for a while.
-    private func workerScenarioFile(
-        _ name: String, _ question: String, _ step: String, hasDuration: Bool = true,
-        then intervention: Intervention? = nil
+    /// - Parameter duration: the default of the parameter `for`; nil if the event has no duration.
+    func workerScenarioFile(
+        _ name: String, _ question: String, _ step: String, lasting duration: String? = "forever",
+        parameters others: [String] = [], then intervention: Intervention? = nil
     ) -> [ScenarioFile] {
         guard let defaultWorker else { return [] }
         var parameters: [String] = []
-        if hasDuration {
-            parameters.append("for: {type: duration, default: forever, description: how long it is down}")
+        if let duration {
+            parameters.append("for: {type: duration, default: \(duration), description: how long it lasts}")
         }
+        parameters += others
         if let intervention {
             parameters.append(
                 "\(intervention.name): {type: duration, default: never, description: '\(intervention.description)'}")
         }
         let scenario = ScenarioFile(builtIn: name) { [model, parameters] in
-            let node = hasDuration ? Self.workerToFail(of: model, otherwise: defaultWorker) : defaultWorker
+            let node = duration == nil ? defaultWorker : Self.workerToFail(of: model, otherwise: defaultWorker)
             let nodeParameter = "node: {type: node, default: \(Scalars.quoted(node)), description: which one}"
             return Self.text(
                 name, question, parameters: [nodeParameter] + parameters, steps: [step], later: intervention)

@@ -66,7 +66,7 @@ struct StepReader {
         case .freeze: return timedFault(entry, targets.read) { .freeze($0, duration: $1) }
         case .fillDisk: return timedFault(entry, targets.read) { .fillDisk($0, duration: $1) }
         case .crash: return timedFault(entry, targets.failingWorkers) { .crashNode($0, duration: $1) }
-        case .cut: return timedFault(entry, targets.failingWorkers) { .cutNode($0, duration: $1) }
+        case .cut: return readMapping(entry, cut)
         case .partition:
             if entry.value.elements != nil { return partition(entry.value, duration: nil) }
             return readMapping(entry, partition)
@@ -284,7 +284,7 @@ struct StepReader {
     }
 
     /// How long a fault lasts; nil means forever, which is the default.
-    private func duration(_ fields: Fields) -> Int64? {
+    func duration(_ fields: Fields) -> Int64? {
         guard let node = fields.take("for"), node.text != "forever",
             let duration = Scalars.duration(node, "for", log)
         else { return nil }
@@ -294,35 +294,7 @@ struct StepReader {
         return duration
     }
 
-    private func partition(_ fields: Fields) -> Action? {
-        let duration = duration(fields)
-        return fields.require(
-            "groups", "a partition needs the groups to separate", instead: "add groups: [node/a, node/b]"
-        )
-        .flatMap { partition($0, duration: duration) }
-    }
-
-    private func partition(_ node: YAMLNode, duration: Int64?) -> Action? {
-        guard let elements = node.elements, elements.count >= 2 else {
-            log.error(
-                at: node.location, "\(node.displayName) as groups", "a partition needs at least two groups",
-                instead: "write groups: [node/a, [process/3, process/4]]")
-            return nil
-        }
-        let groups = elements.compactMap { targets.standalone($0) }
-        for (index, group) in groups.enumerated() {
-            for (otherIndex, other) in groups.enumerated().dropFirst(index + 1) {
-                guard let shared = extent.overlap(group, other), otherIndex < elements.count else { continue }
-                log.error(
-                    at: elements[otherIndex].location, "\(shared) in two groups", "nothing can be cut off from itself",
-                    instead: "name each member in one group only")
-                return nil
-            }
-        }
-        return groups.count == elements.count ? .partition(groups, duration: duration) : nil
-    }
-
-    private var extent: TargetExtent { TargetExtent(model: model, names: names) }
+    var extent: TargetExtent { TargetExtent(model: model, names: names) }
 
     /// Roles change over time, so a server's number implies a role only in the first step.
     private func failover(_ target: Target, _ mode: FailoverMode, _ location: InputLocation) -> Action? {
@@ -371,28 +343,5 @@ struct StepReader {
             }
             return Scalars.duration(delay, "by", log).map { .nfs(.slow($0), target, duration: duration) }
         }
-    }
-
-    private func link(_ fields: Fields) -> Action? {
-        let duration = duration(fields)
-        let delay = fields.take("delay").flatMap { Scalars.duration($0, "delay", log) }
-        guard let node = fields.require("between", "a link has two ends", instead: "add between: [node/a, node/b]")
-        else {
-            return nil
-        }
-        guard let ends = node.elements, ends.count == 2 else {
-            log.error(
-                at: node.location, "\(node.displayName) as between", "a link has two ends",
-                instead: "write [node/a, node/b]")
-            return nil
-        }
-        guard let first = targets.standalone(ends[0]), let second = targets.standalone(ends[1]) else { return nil }
-        if let shared = extent.overlap(first, second) {
-            log.error(
-                at: ends[1].location, "\(shared) at both ends of a link", "there is no link from something to itself",
-                instead: "name two ends that don't overlap")
-            return nil
-        }
-        return .link(first, second, delay: delay, duration: duration)
     }
 }

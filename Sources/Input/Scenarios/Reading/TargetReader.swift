@@ -6,8 +6,8 @@ import SystemModel
 ///
 /// In a step's own mapping, the target is one of the keys `pod`, `process`, `node`, `role` (with `count`), `shard`,
 /// `replicasOf`, `sameAs`, `successorOf`, `target`, `zone`, `rack`, `topology`. A standalone target may also be a
-/// string (`one`, `all`, `master`, `replica`, `shard`, `pod/NAME`, `node/NAME`, `zone/NAME`, `rack/NAME`, `process/N`)
-/// or a list of targets.
+/// string (`one`, `all`, `master`, `replica`, `shard`, `pod/NAME`, `node/NAME`, `zone/NAME`, `rack/NAME`, `process/N`,
+/// or such a name or number alone) or a list of targets.
 struct TargetReader {
     private static let keys =
         ["pod", "process", "node", "role", "shard", "replicasOf", "sameAs", "successorOf", "target"] + DomainReader.keys
@@ -136,6 +136,9 @@ struct TargetReader {
             default: break
             }
         }
+        if names.pods.contains(text) { return .pod(text) }
+        if names.nodes.contains(text) { return .node(text) }
+        if Int(text) != nil { return names.process(node, log).map { .process($0) } }
         log.error(
             at: node.location, "\(node.displayName) as a target", "it names nothing in the model",
             instead: "write one, all, master, replica, shard, pod/NAME, node/NAME, zone/NAME or process/N")
