@@ -29,8 +29,9 @@ extension PinnedAnswerTests {
         let lines: [String] = example.components(separatedBy: "\n")
         let command: String = lines[0]
         let shown: ArraySlice<String> = lines.dropFirst()
+        // The day after the example's history ends. Its dates count from the current one.
         let result: Tool.Result = try Tool.shell(
-            "rehearse() { COLUMNS=100 \"$REHEARSE\" \"$@\"; }; \(command)", in: folder)
+            "rehearse() { COLUMNS=100 SOURCE_DATE_EPOCH=1798675200 \"$REHEARSE\" \"$@\"; }; \(command)", in: folder)
         try #require(result.status == 0, "\(command): \(result.errors)")
 
         var printed: [String] = result.output.components(separatedBy: "\n").dropLast()

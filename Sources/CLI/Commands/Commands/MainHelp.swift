@@ -23,6 +23,15 @@ enum MainHelp {
           130  interrupted (143 by SIGTERM); the results so far were printed
         """
 
+    /// The commands that compare something are in different groups, so the list tells them apart at its end.
+    private static let comparisons = """
+        Which comparison to use:
+          what-if         to try an idea without editing a file
+          diff            to review edited files and their rollout, as in a pull request
+          sweep           to measure one scenario precisely over many values
+          compare         to check a forecast against a fault on a live cluster
+        """
+
     private static let short = """
         Simulate failures of a Redis Cluster or Valkey. Only apply changes a cluster.
 
@@ -51,12 +60,13 @@ enum MainHelp {
             (["\(group.name):"] + group.subcommands.flatMap(entry)).joined(separator: "\n")
         }
         let closing = "For the options of a command: rehearse help COMMAND"
-        return (groups + ["Exit statuses:\n\(exitStatuses)", closing]).joined(separator: "\n\n")
+        return (groups + [comparisons, "Exit statuses:\n\(exitStatuses)", closing]).joined(separator: "\n\n")
     }
 
     private static func entry(of command: any ParsableCommand.Type) -> [String] {
         let margin = 18
-        let lines = Phrase.lines(of: command.configuration.abstract, width: 80 - margin)
+        let aliases = command.configuration.aliases.map { " Also called \($0)." }.joined()
+        let lines = Phrase.lines(of: command.configuration.abstract + aliases, width: 80 - margin)
         return lines.enumerated().map { index, line in
             let name = index == 0 ? "  \(command._commandName)" : ""
             return name + String(repeating: " ", count: max(1, margin - name.count)) + line
