@@ -82,7 +82,7 @@ struct PlanTests {
     func refusal(action: Action) {
         let scenario = Scenario(
             name: "x", question: "", parameters: [], timeline: [Scenario.Step(at: 0, action: action)], horizon: 1)
-        #expect(throws: LabError.self) { try Feasibility.check(scenario, hosts: 1) }
+        #expect(throws: LabError.self) { try Feasibility.check(scenario, hosts: 1, modelHosts: 2) }
     }
 
     @Test("Two hosts can be partitioned")
@@ -90,7 +90,7 @@ struct PlanTests {
         let scenario = Scenario(
             name: "x", question: "", parameters: [],
             timeline: [Scenario.Step(at: 0, action: .cutNode(.node("b"), duration: nil))], horizon: 1)
-        try Feasibility.check(scenario, hosts: 2)
+        try Feasibility.check(scenario, hosts: 2, modelHosts: 2)
     }
 
     @Test("Versions are parsed from the servers' own output")

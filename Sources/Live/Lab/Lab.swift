@@ -30,11 +30,10 @@ package struct Lab: Sendable {
     package init(
         _ binary: ServerBinary, _ model: SystemModel, _ scenario: Scenario, _ options: LabOptions
     ) throws(LabError) {
-        try Feasibility.check(scenario, hosts: options.hosts)
-        try LabSite.check(model, hosts: options.hosts)
+        try LabSite.check(model, scenario, hosts: options.hosts)
         if let application = options.application {
             _ = try application.program()
-            guard options.hosts == 1 else { throw .applicationOnTwoHosts }
+            guard options.hosts == 1 else { throw .applicationOnSeveralHosts }
         }
         storage = options.slowStorage ? try SlowStorageSettings(model.environment, model.deployment) : nil
         self.binary = binary
@@ -147,7 +146,7 @@ package struct Lab: Sendable {
                 try await application?.follow(cluster)
                 try await recorder.note(
                     event.displayName, action: event.action.rawValue, targets: event.names + event.partnerNames,
-                    mode: event.mode == .plain ? nil : event.mode.rawValue, at: event.moment.monotonic)
+                    mode: event.detail, at: event.moment.monotonic)
             }
             let outcome = try await trial.run()
             try await recorder.stop()

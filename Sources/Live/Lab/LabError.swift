@@ -31,8 +31,10 @@ extension LabError {
         return error
     }
 
-    static let applicationOnTwoHosts = LabError(
-        "an application can't run with two hosts", "it would need a host of its own", instead: "remove --hosts")
+    static let applicationOnSeveralHosts = LabError(
+        "an application can't run with several hosts", "it would need a host of its own", instead: "remove --hosts")
+
+    static let needsSeveralHosts = "use --hosts N and a model with N hosts, such as models/two-hosts"
 
     /// An error for a results file or directory that can't be written.
     static func unwritable(_ path: String, _ reason: String) -> LabError {

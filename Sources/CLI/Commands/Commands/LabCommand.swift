@@ -18,11 +18,15 @@ struct LabCommand: ParsableCommand {
             EXAMPLES
               nice -n -10 rehearse lab kill-master --trials 3 --jobs 2 -o lab
               rehearse lab kill-master --settle 10s -- ./my-app
+              sudo rehearse lab models/two-hosts packet-loss --hosts 2
 
             Each trial starts its own cluster on loopback addresses, creates it as redis-cli does, and lets it settle.
             It then injects the scenario's steps with real signals and records every server's view. The output directory
             gets one recording per trial, and trials.jsonl with the event times from the servers' logs, in ms after the
             fault. All processes and other files are cleaned up.
+
+            With --hosts, the servers run in network namespaces, and nftables drops the packets of a network fault. For
+            packet loss, partial cuts and flapping links, a client writes to each shard and reports how long it stalled.
 
             To test your own program, add it after --. It runs against the cluster during the fault and needs no
             changes, because the lab observes the requests on its connections. It gets the cluster's address in
@@ -89,8 +93,7 @@ struct LabCommand: ParsableCommand {
     @Option(help: "Polling interval for each server, 5ms to 10s.")
     var interval = DurationArgument(nanoseconds: 50_000_000)
 
-    @Option(
-        help: "1 or 2. With 2, hosts are network namespaces whose link can be cut. Needs root and a two-host model.")
+    @Option(help: "1, or the model's number of hosts for a network fault. That needs root, ip and nft.")
     var hosts = 1
 
     @Flag(help: "Add the model's storage latency to the servers' file access.")
@@ -103,7 +106,9 @@ struct LabCommand: ParsableCommand {
         guard (1...LabCommand.maxJobs).contains(jobs) else {
             throw ValidationError("--jobs \(jobs) is out of range: use 1 to \(LabCommand.maxJobs)")
         }
-        guard (1...2).contains(hosts) else { throw ValidationError("--hosts \(hosts) is out of range: use 1 or 2") }
+        guard hosts >= 1 else {
+            throw ValidationError("--hosts \(hosts) is out of range: use 1, or the model's number of hosts")
+        }
         guard (5_000_000...10_000_000_000).contains(interval.nanoseconds) else {
             throw ValidationError("--interval must be 5ms to 10s")
         }
@@ -180,6 +185,7 @@ private final class LabReport: Sendable {
             state.withLock { state in
                 state.count += 1
                 state.stream.line("\(trial.recording): \(LabReport.sentence(trial.outcome))")
+                if let stalls = trial.outcome.stalls { state.stream.line("  \(LabReport.sentence(stalls))") }
                 if let application = trial.outcome.application {
                     state.stream.line("  Your requests: \(ApplicationReport.sentence(application))")
                 }
@@ -190,14 +196,32 @@ private final class LabReport: Sendable {
         }
     }
 
+    private static func sentence(_ stalls: Stalls) -> String {
+        func duration(_ time: Int64) -> String { Phrase.duration(Double(time) * 1000) }
+        guard !stalls.spans.isEmpty else { return "No shard stalled for more than \(duration(stalls.timeout))." }
+        let count = "\(Phrase.count(stalls.spans.count, "stall")) of more than \(duration(stalls.timeout))"
+        let longest = stalls.spans.count > 1 ? ", the longest \(duration(stalls.longest))" : ""
+        let ending = stalls.isOpen ? ", and had not resumed at the end" : ""
+        return "Writes stalled for \(duration(stalls.total)) (\(count)\(longest))\(ending)."
+    }
+
+    /// Joins the actions. The two actions of a flapping link are named once.
+    private static func list(_ actions: [String]) -> String {
+        let isRepeated = actions.count > 2 && actions.indices.allSatisfy { actions[$0] == actions[$0 % 2] }
+        guard isRepeated, actions.count % 2 == 0 else { return actions.joined(separator: ", ") }
+        return "\(actions[0]), \(actions[1]) (\(actions.count / 2) times)"
+    }
+
     /// Summarizes a trial, as in `kill process 2; promoted after 6.83 s, all servers ok after 6.88 s`. The outcome's
     /// times are in µs, and `Phrase.duration` takes ns.
     private static func sentence(_ outcome: TrialOutcome) -> String {
-        let actions = outcome.actions.map(\.displayName).joined(separator: ", ")
+        let actions = list(outcome.actions.map(\.displayName))
         func after(_ time: Int64) -> String { "after \(Phrase.duration(Double(time) * 1000))" }
         let milestones = outcome.milestones
         guard let promoted = milestones[.promoted] else {
-            var clauses = [actions, "no failover within \(Phrase.duration(Double(outcome.end) * 1000))"]
+            // The milestone leaves out the servers that the fault has hit.
+            let failovers = milestones.promotions == 0 ? "no failover" : Phrase.count(milestones.promotions, "failover")
+            var clauses = [actions, "\(failovers) within \(Phrase.duration(Double(outcome.end) * 1000))"]
             for (process, (old, new)) in zip(outcome.before, outcome.after).enumerated() where old != new {
                 clauses.append("process \(process) is \(new), and was \(old)")
             }

@@ -73,7 +73,7 @@ package actor LabCluster {
 
     package var port: Int { site.port }
 
-    /// The address prefixes of the servers and of their `RequestTap` proxies; nil on two hosts.
+    /// The address prefixes of the servers and of their `RequestTap` proxies; nil on several hosts.
     var tapPrefix: (server: String, tap: String)? { site.tapPrefix }
 
     package var addresses: [ServerAddress] { servers.map { ServerAddress(host: $0.address, port: site.port) } }
@@ -151,8 +151,8 @@ package actor LabCluster {
         }
     }
 
-    /// Partitions the hosts, or heals the partition.
-    func setLink(isCut: Bool) throws(LabError) { try site.setLink(isCut: isCut) }
+    /// The network between the hosts. Throws if there is only one host.
+    func network() throws(LabError) -> LabNetwork { try site.network() }
 
     /// The hosts with their servers, if there is more than one host.
     var hosts: [(name: String, processes: [Int])] { site.hosts }

@@ -1,13 +1,13 @@
 import Randomness
 import SystemModel
 
-/// Where a cluster's servers run: on addresses of this machine, or on two hosts made of network namespaces.
+/// Where a cluster's servers run: on addresses of this machine, or on hosts made of network namespaces.
 enum LabSite: Sendable {
     case loopback(LoopbackRange)
-    case hosts(TwoHosts)
+    case hosts(LabNetwork)
 
-    /// Throws if this machine can't run the model with the requested hosts.
-    static func check(_ model: SystemModel, hosts: Int) throws(LabError) {
+    /// Throws if this machine can't run the model and the scenario with the requested hosts.
+    static func check(_ model: SystemModel, _ scenario: Scenario, hosts: Int) throws(LabError) {
         guard case .processes(let deployment) = model.deployment else {
             throw LabError(
                 "\(model.name) can't run in a lab", "a lab starts plain processes, not pods",
@@ -18,14 +18,17 @@ enum LabSite: Sendable {
                 "\(model.shape.nodes) servers", "a lab has addresses for \(LoopbackRange.most)",
                 instead: "use fewer: --set cluster.masters=3")
         }
-        if hosts == 2 { _ = try TwoHosts.program(for: deployment) }
+        try Feasibility.check(scenario, hosts: hosts, modelHosts: deployment.hosts.count)
+        if hosts > 1 { try LabNetwork.check(deployment, hosts: hosts) }
+        if scenario.timeline.contains(where: \.action.needsPacketFilter) { _ = try LabNetwork.filterProgram() }
     }
 
     init(
         _ model: SystemModel, hosts: Int, _ directory: LabDirectory, _ rng: inout RandomStream
     ) throws(LabError) {
-        if hosts == 2, case .processes(let deployment) = model.deployment {
-            self = .hosts(try TwoHosts(deployment, directory, &rng))
+        if hosts > 1, case .processes(let deployment) = model.deployment {
+            try LabNetwork.check(deployment, hosts: hosts)
+            self = .hosts(try LabNetwork(deployment, directory, &rng))
         } else {
             self = .loopback(try LoopbackRange(count: model.shape.nodes, &rng))
         }
@@ -34,7 +37,7 @@ enum LabSite: Sendable {
     var port: Int {
         switch self {
         case .loopback(let range): range.port
-        case .hosts(let hosts): hosts.port
+        case .hosts: LabNetwork.port
         }
     }
 
@@ -55,7 +58,7 @@ enum LabSite: Sendable {
     }
 
     /// The address prefix of the servers, and that of the proxies through which an application reaches them
-    /// (`RequestTap`). Nil for two hosts, which have no such proxies.
+    /// (`RequestTap`). Nil for several hosts, which have no such proxies.
     var tapPrefix: (server: String, tap: String)? {
         switch self {
         case .loopback(let range): (range.prefix + ".", range.twin + ".")
@@ -78,11 +81,12 @@ enum LabSite: Sendable {
         }
     }
 
-    func setLink(isCut: Bool) throws(LabError) {
+    /// Throws on loopback addresses, where no packets can be dropped.
+    func network() throws(LabError) -> LabNetwork {
         switch self {
         case .loopback:
-            throw LabError("no link to cut", "all processes are on one host", instead: "add --hosts 2")
-        case .hosts(let hosts): try hosts.setLink(isCut: isCut)
+            throw LabError("no link to cut", "all processes are on one host", instead: LabError.needsSeveralHosts)
+        case .hosts(let network): return network
         }
     }
 }

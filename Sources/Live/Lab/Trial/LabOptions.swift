@@ -8,7 +8,7 @@ package struct LabOptions: Sendable {
     package var settle: Int64 = 30_000_000_000
     /// The recorder's polling interval for each server, in ns.
     package var interval: Int64 = 50_000_000
-    /// The number of hosts: 1, or 2 network namespaces joined by a link.
+    /// The number of hosts: 1, or that of the model, for a network in which packets can be dropped.
     package var hosts = 1
     /// Whether the servers' file I/O is delayed as the environment specifies.
     package var slowStorage = false

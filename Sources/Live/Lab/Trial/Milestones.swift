@@ -11,6 +11,8 @@ package struct Milestones: Sendable, Equatable {
     package var promotions = 0
     /// The number of elections started, on any node.
     package var elections = 0
+    /// The number of times that any node has flagged another as PFAIL.
+    package var pfails = 0
 
     package init() {}
 
@@ -78,7 +80,7 @@ package struct TrialProgress: Sendable {
         guard sinceFault > -1000 else { return }
         let time = max(0, sinceFault)
         lastEvent = max(lastEvent, time)
-        countElections(event.kind, time)
+        count(event.kind, time)
         if victims.contains(process) {
             readVictim(event.kind, process, time)
         } else {
@@ -86,8 +88,9 @@ package struct TrialProgress: Sendable {
         }
     }
 
-    private mutating func countElections(_ kind: LogEvent.Kind, _ time: Int64) {
+    private mutating func count(_ kind: LogEvent.Kind, _ time: Int64) {
         switch kind {
+        case .suspected: milestones.pfails += 1
         case .electionWon, .takenOver: milestones.promotions += 1
         case .electionStarted:
             milestones.elections += 1

@@ -29,6 +29,10 @@ package actor Trial {
     private var pastTargetSlots: [[ClosedRange<Int>]] = []
     /// Servers that were asked to shut down, and that restart this many ns after they have exited.
     private var awaitingExit: [(process: Int, delay: Int64, newAddress: Bool)] = []
+    /// The network fault of each step that has one, and the steps whose fault is in effect.
+    private var networkFaults: [Int: NetworkFault] = [:]
+    private var droppingSteps: Set<Int> = []
+    private var probe: WriteProbe?
     private var actions: [TrialEvent] = []
     /// The time of the first step, on the monotonic clock.
     private var start = ContinuousClock.now
@@ -55,6 +59,27 @@ package actor Trial {
     /// Injects the steps and observes until no more events are expected, or until the scenario's horizon.
     package func run() async throws -> TrialOutcome {
         let initialRoles = try await cluster.currentRoles()
+        guard let timeout = WriteProbe.timeout(for: scenario) else { return try await observe(initialRoles) }
+        let probe = WriteProbe(
+            WriteProbe.shards(initialRoles), at: await cluster.addresses,
+            from: try await cluster.network().clientAddress, timeout: timeout)
+        self.probe = probe
+        do {
+            // The client's connections are open and busy when the fault begins.
+            try await Task.sleep(for: .seconds(1))
+            try await cluster.awaitCondition("the lab's client can't write", .seconds(10)) {
+                probe.isWriting ? nil : "a shard refuses its writes"
+            }
+            let outcome = try await observe(initialRoles)
+            await probe.stop()
+            return outcome
+        } catch {
+            await probe.stop()
+            throw error
+        }
+    }
+
+    private func observe(_ initialRoles: [LabCluster.Role]) async throws -> TrialOutcome {
         let serverDescriptions = await cluster.serverDescriptions()
         for server in await cluster.servers {
             var tail = LogTail(path: server.logPath)
@@ -66,7 +91,7 @@ package actor Trial {
             try Task.checkCancellation()
             while let (entry, due) = schedule.take(dueAt: elapsed) {
                 let firstNewAction = actions.count
-                try await execute(entry)
+                try await execute(entry, due: due)
                 try checkTiming(of: actions[firstNewAction...], due)
                 lastStepEnd = elapsed
             }
@@ -75,18 +100,22 @@ package actor Trial {
             let now = elapsed
             let areAllStepsDone = schedule.isEmpty && awaitingExit.isEmpty
             // `TrialProgress` and `TrialOutcome` use µs.
-            if areAllStepsDone, progress.isSettled(at: now / 1000, lastStep: lastStepEnd / 1000) { break }
+            let isSettled = progress.isSettled(at: now / 1000, lastStep: lastStepEnd / 1000)
+            // Stalls are measured for as long as packets are dropped or writes wait.
+            let isMeasuring = probe.map { !droppingSteps.isEmpty || !$0.isWriting } ?? false
+            if areAllStepsDone, isSettled, !isMeasuring { break }
             if fault != 0, now >= scenario.horizon { break }
             let wakeTime = min(now + Trial.logInterval.nanoseconds, schedule.next ?? .max, scenario.horizon)
             try await Task.sleep(until: start + .nanoseconds(wakeTime), tolerance: .zero)
         }
         readLogs()
+        let stalls = actions.first.flatMap { probe?.stalls(since: $0.moment) }
         let victims = await names(progress.victims)
         return TrialOutcome(
             fault: fault, end: elapsed / 1000, milestones: progress.milestones, victims: progress.victims,
             victimNames: victims, roles: initialRoles.map(\.isMaster).map { $0 ? "master" : "replica" },
             actions: actions,
-            before: serverDescriptions, after: await cluster.serverDescriptions())
+            before: serverDescriptions, after: await cluster.serverDescriptions(), stalls: stalls)
     }
 
     /// ns after the fault; 0 before it.
@@ -110,7 +139,7 @@ package actor Trial {
 
     // MARK: Steps
 
-    private func execute(_ entry: StepSchedule.Entry) async throws {
+    private func execute(_ entry: StepSchedule.Entry, due: Int64) async throws {
         switch entry {
         case .step(let index): try await inject(index)
         case .thaw(let processes):
@@ -124,13 +153,11 @@ package actor Trial {
             }
             let time = Moment.now
             try await cluster.restart(process, newAddress: newAddress)
+            probe?.follow(await cluster.addresses)
             progress.comeBack(process)
             try await noteAction(.start, [process], time)
-        case .heal:
-            try await cluster.setLink(isCut: false)
-            let time = Moment.now
-            for process in progress.victims { progress.comeBack(process) }
-            try await noteAction(.heal, progress.victims, time)
+        case .drop(let step): try await dropPackets(ofStep: step, due: due)
+        case .heal(let step): try await heal(step: step)
         case .moveSlots(let step):
             guard case .moveSlots(_, _, let count, _) = scenario.timeline[step].action else { return }
             let roles = try await cluster.currentRoles()
@@ -146,7 +173,8 @@ package actor Trial {
         let candidates = try await cluster.targets(pastTargets: pastTargets, slots: pastTargetSlots)
         roles = candidates.roles
         var seen = Set<Int>()
-        let targets = step.action.targets.flatMap { candidates.resolve($0, &rng) }.filter { seen.insert($0).inserted }
+        let groups: [[Int]] = step.action.targets.map { candidates.resolve($0, &rng) }
+        let targets = groups.flatMap(\.self).filter { seen.insert($0).inserted }
         partners[index] = step.action.partner.map { candidates.resolve($0, &rng) } ?? []
         while pastTargets.count <= index {
             pastTargets.append([])
@@ -182,18 +210,44 @@ package actor Trial {
             let time = await cluster.failOver(targets, mode)
             setFaultTimeIfFirst(time)
             try await noteAction(.failover, targets, time, mode: mode)
-        case .cutNode(_, let duration), .partition(_, let duration):
-            if case .cutNode = step.action { await markVictims(targets) }
-            try await cluster.setLink(isCut: true)
-            let time = Moment.now
-            setFaultTimeIfFirst(time)
-            try await noteAction(.cut, targets, time)
-            if let duration { schedule.add(.heal, at: step.at + duration) }
+        case .cutNode, .dropPackets:
+            await markVictims(targets)
+            networkFaults[index] = .around(targets, step.action.packetDrop ?? PacketDrop())
+            try await dropPackets(ofStep: index, due: step.at)
+        case .partition, .link:
+            networkFaults[index] = .between(groups)
+            try await dropPackets(ofStep: index, due: step.at)
         case .replicate, .forget, .reset, .meet, .moveSlots:
             try await sendClusterCommand(step, index, targets, partners[index] ?? [])
         // `Feasibility` has rejected all other actions.
         default: break
         }
+    }
+
+    /// Begins the network fault of a step, which was due at this time.
+    private func dropPackets(ofStep index: Int, due: Int64) async throws {
+        guard let networkFault = networkFaults[index] else { return }
+        droppingSteps.insert(index)
+        let time = try await updatePacketFilter()
+        setFaultTimeIfFirst(time)
+        for note in networkFault.descriptions(serverCount: roles.count) {
+            try await noteAction(note.action, note.processes, time, packets: note.packets)
+        }
+        let step = scenario.timeline[index]
+        let end = step.action.duration.map { step.at + $0 }
+        schedule.addHealing(ofStep: index, from: due, until: end, networkFault.flapping)
+    }
+
+    private func heal(step index: Int) async throws {
+        droppingSteps.remove(index)
+        let time = try await updatePacketFilter()
+        let processes = networkFaults[index]?.processes ?? []
+        for process in processes where progress.victims.contains(process) { progress.comeBack(process) }
+        try await noteAction(.heal, processes, time)
+    }
+
+    private func updatePacketFilter() async throws -> Moment {
+        try await cluster.network().setFaults(droppingSteps.sorted().compactMap { networkFaults[$0] })
     }
 
     private func scheduleStart(of targets: [Int], newAddress: Bool, at time: Int64) {
@@ -283,11 +337,11 @@ package actor Trial {
 
     private func noteAction(
         _ action: RecordedAction, _ processes: [Int], _ time: Moment, with partners: [Int] = [],
-        mode: FailoverMode = .plain
+        mode: FailoverMode = .plain, packets: String? = nil
     ) async throws {
         let event = TrialEvent(
             action: action, moment: time, processes: processes, names: await names(processes),
-            partnerNames: await names(partners), mode: mode)
+            partnerNames: await names(partners), mode: mode, packets: packets)
         actions.append(event)
         try await onAction(event)
     }

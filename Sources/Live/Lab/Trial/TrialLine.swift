@@ -6,8 +6,8 @@ import RedisCluster
 ///
 /// Milestones are ms after the fault, from the servers' logs, and absent if they did not happen by `end`.
 ///
-/// The PFAIL milestones are also absent since Valkey 8.1, whose masters don't log PFAIL. `after` has each server's
-/// final role.
+/// `pfails` and the PFAIL milestones are also absent since Valkey 8.1, whose masters don't log PFAIL. `after` has each
+/// server's final role.
 package struct TrialLine: Sendable {
     package var number: Int
     package var seed: UInt64
@@ -40,6 +40,7 @@ package struct TrialLine: Sendable {
         line.put("steps", outcome.actions.map(step))
         line.put("promotions", Int64(outcome.milestones.promotions))
         line.put("elections", Int64(outcome.milestones.elections))
+        if binary.logsEveryPFail { line.put("pfails", Int64(outcome.milestones.pfails)) }
         for milestone in Milestone.allCases
         where binary.logsEveryPFail || !TrialLine.pfailMilestones.contains(milestone) {
             if let time = outcome.milestones[milestone] { line.put(milestone.name, thousandths: time) }
@@ -47,6 +48,7 @@ package struct TrialLine: Sendable {
         line.put("end", thousandths: outcome.end)
         if !outcome.after.isEmpty { line.put("after", outcome.after) }
         if let application = outcome.application { put(application, &line) }
+        if let stalls = outcome.stalls { put(stalls, &line) }
         line.close()
         return line.text
     }
@@ -63,6 +65,14 @@ package struct TrialLine: Sendable {
             line.put("pauseOpen", pause.isOpen)
         }
         line.put("applicationEnded", application.hasEnded)
+    }
+
+    private func put(_ stalls: Stalls, _ line: inout JSONLine) {
+        line.put("stalled", thousandths: stalls.total)
+        line.put("longestStall", thousandths: stalls.longest)
+        line.put("stalledAtEnd", stalls.isOpen)
+        line.put("stalls", stalls.spans.map { "\($0.lowerBound / 1000) to \($0.upperBound / 1000)" })
+        line.put("clientTimeout", thousandths: stalls.timeout)
     }
 
     private static let pfailMilestones: Set = [Milestone.firstSuspected, .lastSuspected]

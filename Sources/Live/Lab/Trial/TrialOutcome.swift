@@ -14,13 +14,18 @@ package struct TrialEvent: Sendable, Equatable {
     package var partnerNames: [NodeName] = []
     /// How a failover was ordered.
     package var mode = FailoverMode.plain
+    /// The packets that `dropPackets` drops, such as `bus` or `30%`.
+    package var packets: String?
+
+    /// The `mode` of its note in a recording.
+    var detail: String? { mode == .plain ? packets : mode.rawValue }
 
     /// `kill process 2`
     package var displayName: String {
         guard !processes.isEmpty else { return action.rawValue }
         let noun = processes.count == 1 ? "process" : "processes"
         let list = processes.map(String.init).joined(separator: ", ")
-        let modeSuffix = mode == .plain ? "" : " (\(mode.rawValue))"
+        let modeSuffix = detail.map { " (\($0))" } ?? ""
         return "\(action.rawValue) \(noun) \(list)\(modeSuffix)"
     }
 }
@@ -64,4 +69,6 @@ package struct TrialOutcome: Sendable, Equatable {
     package var after: [String] = []
     /// The results of the application's requests, if there was an application.
     package var application: ApplicationOutcome?
+    /// The stalls of the lab's own writes; nil if the scenario has no fault that calls for them.
+    package var stalls: Stalls?
 }
