@@ -108,7 +108,12 @@ private struct RunPlan: Sendable {
             stallTimeout = max(stallTimeout, own.scenario.horizon - own.end)
             // The cluster looks settled between the steps of maintenance.
             let hasPauses = own.scenario.timeline.contains { [.maintenance, .creation].contains($0.action.kind) }
-            if hasPauses { earliestEnd = max(own.scenario.horizon, own.end + SettlingObserver.interval) }
+            // So it does before it notices a network fault, whose end `SettlingObserver` otherwise waits for.
+            let actions: [Action] = own.scenario.timeline.map(\.action)
+            let hasEndlessDrop: Bool = actions.contains { $0.kind == .networkFault && $0.duration == nil }
+            if hasPauses || hasEndlessDrop {
+                earliestEnd = max(own.scenario.horizon, own.end + SettlingObserver.interval)
+            }
             work = own.scenario.maintenance
         }
         self.stallTimeout = stallTimeout

@@ -8,7 +8,10 @@ spec:
   parameters:
     host: {type: node, default: b, description: "the host that is cut off: b has one master, a has two"}
     for: {type: duration, default: 60s, description: how long it is cut off}
+    only: {type: choice, choices: [all, bus, data, in, out, large], default: all, description: which packets are dropped}
+    clients: {type: choice, choices: [outside, both], default: outside, description: whether that host has clients too}
+    client-timeout: {type: duration, default: 1s, description: when clients give up a request}
   timeline:
     - at: 0s
-      cut: {node: $host, for: $for}
+      cut: {node: $host, for: $for, only: $only, clients: $clients, clientTimeout: $client-timeout}
   until: {atMost: 3min}

@@ -116,7 +116,7 @@ package struct Factor: Sendable, Equatable {
 
     private static let rangeAdvice = "write 1s..30s:1s, 2..10:2, or 1s..64s:*2 to double each time"
 
-    /// `lo..hi:step`, of durations or numbers; `:*2` multiplies instead of adding.
+    /// `lo..hi:step`, of durations, numbers or percentages; `:*2` multiplies instead of adding.
     private static func range(_ text: String) throws(Refusal) -> [String] {
         guard let dots = text.firstRange(of: ".."), let colon = text.lastIndex(of: ":"), colon > dots.upperBound else {
             throw Refusal("\"\(YAMLNode.shortened(text))\" as a range", "its step is missing", rangeAdvice)
@@ -125,6 +125,9 @@ package struct Factor: Sendable, Equatable {
         let high = text[dots.upperBound..<colon].trimmed
         let step = text[text.index(after: colon)...].trimmed
         let isGeometric = step.first == "*"
+        if low.hasSuffix("%"), high.hasSuffix("%") {
+            return try range(text.replacing("%", with: "")).map { $0 + "%" }
+        }
         if let from = number(low), let to = number(high) {
             guard let by = number(isGeometric ? String(step.dropFirst()) : step) else { throw refusal(ofStep: step) }
             return try steps(from, to, by, isGeometric) { numberText($0) }

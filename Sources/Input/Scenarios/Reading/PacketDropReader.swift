@@ -16,12 +16,19 @@ struct PacketDropReader {
     ///
     /// - Parameter duration: that of the fault, ns; nil if it never ends.
     func read(_ fields: Fields, lasting duration: Int64?) -> PacketDrop {
-        PacketDrop(
+        let drop = PacketDrop(
             only: fields.choice("only", PacketDrop.Traffic.self) ?? .all,
             loss: fields.take("loss").flatMap(loss) ?? 1,
             flapping: flapping(fields, lasting: duration),
             hasClientsInside: fields.choice("clients", ClientSide.self) == .both,
             clientTimeout: fields.take("clientTimeout").flatMap(clientTimeout) ?? PacketDrop.defaultClientTimeout)
+        // At the end of such a run, it would be chance whether requests are waiting.
+        if drop.loss < 1, duration == nil, drop.flapping == nil {
+            log.error(
+                at: (fields.take("for") ?? fields.node).location, "packet loss that lasts forever",
+                "the loss must end, so that the recovery can be seen", instead: "give it a duration (for), such as 10min")
+        }
+        return drop
     }
 
     /// A percentage as a fraction. The sign is required, because other tools read `0.5` as 0.5 %.

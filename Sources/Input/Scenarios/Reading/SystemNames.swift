@@ -10,11 +10,14 @@ package struct SystemNames {
     let labelledNodes: [KubernetesNode]
     /// The zones and racks of bare hosts.
     let hostDomains: [FaultDomain]
+    /// The servers as answers name them: pods, addresses, or "process 0".
+    let servers: [String]
     package let processCount: Int
     package let isKubernetes: Bool
 
     package init(_ model: SystemModel) {
         processCount = model.shape.nodes
+        servers = (0..<processCount).map(model.name(ofProcess:))
         switch model.deployment {
         case .processes(let deployment):
             pods = []

@@ -138,6 +138,7 @@ struct TargetReader {
         }
         if names.pods.contains(text) { return .pod(text) }
         if names.nodes.contains(text) { return .node(text) }
+        if let server = names.servers.firstIndex(of: text) { return .process(server) }
         if Int(text) != nil { return names.process(node, log).map { .process($0) } }
         log.error(
             at: node.location, "\(node.displayName) as a target", "it names nothing in the model",

@@ -213,8 +213,8 @@ package struct RunResult: CommandResult {
     @Inline package var advice: ChangeAdvice
     /// The scene of the typical run, or else of the median one; nil with more than 60 servers.
     package var picture: Scene?
-    /// The manual action for a cluster that does not recover by itself. It is simulated with a delay of one minute, and
-    /// is nil if no action is needed or none helps.
+    /// The manual action for a cluster that does not recover by itself. It is simulated with a delay of one minute, or
+    /// less in a short network fault, and is nil if no action is needed or none helps.
     package var intervention: OperatorAction?
     @OmittedIfNil package var precision: PrecisionOutcome?
     /// The verdicts for `--expect` and the scenario's `expect`.
@@ -236,6 +236,8 @@ package struct RunResult: CommandResult {
     @OmittedIfNil package var caveats: [String]?
     /// The reason why most runs have no failover, if the server is back before one can start.
     @OmittedIfNil package var noFailover: String?
+    /// Set if the scenario only drops some packets, or cuts links between servers.
+    @OmittedIfNil package var network: NetworkEffect?
     /// True if the command was stopped early; otherwise omitted.
     @OmittedIfNil package var interrupted: Bool?
     @Inline package var provenance: ResultProvenance

@@ -103,6 +103,11 @@ extension ClusterSimulation {
         network.cutUntil(a, b, at: events.now) == ClusterSimulation.never
     }
 
+    /// A fault keeps the server from its peers for good. Like a server on a dead worker, it need not recover.
+    func isCutOffPermanently(_ p: Int) -> Bool {
+        faults.isVictim(p) && (0..<count).contains { !faults.isVictim($0) && isCutPermanently(p, $0) }
+    }
+
     private var hasPermanentPartition: Bool {
         (0..<count).contains { p in
             isRunning(p) && (0..<count).contains { q in isRunning(q) && isCutPermanently(p, q) }

@@ -231,7 +231,7 @@ extension ClusterSimulation {
         }
         let areAllMembersOK = (0..<count).allSatisfy { p in
             guard processes[p].state == .running, !processes[p].isNonMember else { return true }
-            return nodes[p].stateIsOk && !processes[p].isRenamed
+            return (nodes[p].stateIsOk || isCutOffPermanently(p)) && !processes[p].isRenamed
         }
         // If a server that was not hit is in cluster_state:fail again, the milestone `healed` counts as not reached.
         let isFailingAgain = (0..<count).contains { p in
