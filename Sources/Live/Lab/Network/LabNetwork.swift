@@ -11,6 +11,7 @@ import SystemModel
 /// connection is reset. A host is a set of the bridge's ports.
 struct LabNetwork: Sendable {
     static let port = 6379
+    static let busPort = 16_379
 
     private let deployment: ProcessDeployment
     /// The name of the switch's namespace and of this machine's link. It is random, to keep concurrent labs apart.

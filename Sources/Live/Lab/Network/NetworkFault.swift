@@ -101,12 +101,12 @@ enum PacketFilter {
     private static func verdicts(_ drop: PacketDrop) -> [String] {
         // Only a complete cut drops ARP too, as a failed switch does.
         if drop.stopsAllConnections { return ["drop"] }
-        let data = LabNetwork.port
+        func atEitherEnd(_ port: Int) -> [String] { ["tcp sport \(port)", "tcp dport \(port)"] }
         let matches: [String] =
             switch drop.only {
             case .all, .incoming, .outgoing: ["ip protocol tcp"]
-            case .bus: ["tcp sport != \(data) tcp dport != \(data)"]
-            case .data: ["tcp sport \(data)", "tcp dport \(data)"]
+            case .bus: atEitherEnd(LabNetwork.busPort)
+            case .data: atEitherEnd(LabNetwork.port)
             case .large: ["ip length > \(largestSmallPacket)"]
             }
         let threshold = Int((drop.loss * Double(lossResolution)).rounded())
