@@ -16,6 +16,8 @@ final class ClientLinks {
         fileprivate(set) var heldUntil = Int64.min
         /// Since when the server has not answered; .max if the last command was answered.
         fileprivate var silentSince = Int64.max
+        /// A dropped request that TCP retransmits. It blocks later ones, even if its command has timed out.
+        fileprivate var stall: RequestStall?
     }
 
     /// A server that the client tries to reach again.
@@ -25,6 +27,8 @@ final class ClientLinks {
         var nextAttemptAt: Int64
         /// The start of the current `Refresh.afterLoss` interval.
         var intervalStart: Int64
+        /// `nextAttemptAt` is the time of a repeated SYN, which continues the last attempt.
+        var isConnecting = false
     }
 
     private let behaviour: ClientBehaviour
@@ -73,10 +77,15 @@ final class ClientLinks {
     /// A connection that turns out to be closed is removed, and any reconnect is scheduled.
     func currentLink(to address: Address, _ world: ClusterSimulation, at time: Int64) -> Link? {
         guard let index = links.firstIndex(where: { $0.address == address }) else { return nil }
-        let link = links[index]
-        if world.isConnected(to: link.process, life: link.life, at: time), !hasTimedOut(link, world, at: time) {
-            return link
+        if let stall = links[index].stall, stall.end <= time {
+            // Another partition may have begun since the end was computed.
+            let current = self.stall(on: links[index], since: stall.sentAt, world)
+            links[index].stall = current.flatMap { $0.end > time || $0.closesConnection ? $0 : nil }
         }
+        let link = links[index]
+        // If the server has stopped meanwhile, only the next retransmission reveals that.
+        let isOpen = link.stall.map { $0.end > time } ?? world.isConnected(to: link.process, life: link.life, at: time)
+        if isOpen, !hasTimedOut(link, world, at: time) { return link }
         links.remove(at: index)
         if let reconnectBackOff {
             let firstPause = reconnectBackOff.pause(after: 1, left: 0, rest: 0, &rng)
@@ -85,6 +94,20 @@ final class ClientLinks {
             if behaviour.refresh.afterReconnects == 0 { needsRefresh = true }
         }
         return nil
+    }
+
+    /// Sends a request on a result of `currentLink`. If it can't arrive now, returns when TCP delivers it or gives up.
+    func send(on link: Link, _ world: ClusterSimulation, at time: Int64) -> Int64? {
+        guard let stall = link.stall ?? stall(on: link, since: time, world),
+            let index = links.firstIndex(where: { $0.address == link.address })
+        else { return nil }
+        links[index].stall = stall
+        links[index].silentSince = min(link.silentSince, time)
+        return stall.end
+    }
+
+    private func stall(on link: Link, since time: Int64, _ world: ClusterSimulation) -> RequestStall? {
+        world.stall(ofRequestTo: link.process, sentAt: time, userTimeout: behaviour.silentHostTimeout)
     }
 
     private func hasTimedOut(_ link: Link, _ world: ClusterSimulation, at time: Int64) -> Bool {
@@ -129,12 +152,13 @@ final class ClientLinks {
         guard let reconnectBackOff else { return [] }
         var reconnected: [Address] = []
         for index in lostServers.indices where lostServers[index].nextAttemptAt <= time {
-            lostServers[index].attempts += 1
+            if !lostServers[index].isConnecting { countAttempt(index, at: time) }
             let loss = lostServers[index]
-            if let threshold = behaviour.refresh.afterReconnects, loss.attempts >= threshold { needsRefresh = true }
-            if let interval = behaviour.refresh.afterLoss, time - loss.intervalStart >= interval {
-                needsRefresh = true
-                lostServers[index].intervalStart = time
+            let delay = world.connectDelay(to: loss.address, at: time, timeout: behaviour.connectTimeout)
+            lostServers[index].isConnecting = delay != nil
+            if let delay {
+                lostServers[index].nextAttemptAt = time + delay
+                continue
             }
             // An attempt takes 1 ms unless it times out.
             var attemptDuration: Int64 = 1_000_000
@@ -154,6 +178,16 @@ final class ClientLinks {
         }
         lostServers.removeAll { reconnected.contains($0.address) }
         return reconnected
+    }
+
+    private func countAttempt(_ index: Int, at time: Int64) {
+        lostServers[index].attempts += 1
+        let loss = lostServers[index]
+        if let threshold = behaviour.refresh.afterReconnects, loss.attempts >= threshold { needsRefresh = true }
+        if let interval = behaviour.refresh.afterLoss, time - loss.intervalStart >= interval {
+            needsRefresh = true
+            lostServers[index].intervalStart = time
+        }
     }
 
     /// Returns whether a topology refresh has been triggered since the last call.

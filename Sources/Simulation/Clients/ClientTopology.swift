@@ -222,7 +222,7 @@ final class ClientTopology {
                 guard hangs(process, world, at: time) else { return nil }
                 return min(world.timeUntilAnswer(of: process, at: time) ?? .max, policy.answerTimeout)
             case .refused: return nil
-            case .unreachable, .silence: return timeToGiveUp
+            case .unreachable, .silence: return connectDelay(to: address, world, at: time) ?? timeToGiveUp
             }
         }.max()
     }
@@ -234,14 +234,17 @@ final class ClientTopology {
 
     private func reply(of source: Source, _ world: ClusterSimulation, at time: Int64) -> Reply {
         let connection: ConnectAnswer
+        let target: Address
         switch source {
         case .server(let known):
             connection = world.connectClient(to: known, at: time)
+            target = known
         case .service:
             let endpoints = world.endpoints
             guard !endpoints.isEmpty else { return .nothing }
             let address = world.address(of: endpoints[rng.below(endpoints.count)])
             connection = world.connect(to: address, at: time)
+            target = world.addressForClients(address)
         }
         switch connection {
         case .accepted(let process):
@@ -250,8 +253,17 @@ final class ClientTopology {
             let wait = world.timeUntilAnswer(of: process, at: time) ?? .max
             return wait < policy.answerTimeout ? .late(max(1, wait)) : .silence(policy.answerTimeout)
         case .refused: return .nothing
-        case .unreachable, .silence: return .silence(timeToGiveUp)
+        case .unreachable, .silence:
+            guard !policy.asksAll, let delay = connectDelay(to: target, world, at: time) else {
+                return .silence(timeToGiveUp)
+            }
+            return .late(delay)
         }
+    }
+
+    /// The time until one of the connects to an address gets through a partition; nil if none does.
+    private func connectDelay(to address: Address, _ world: ClusterSimulation, at time: Int64) -> Int64? {
+        world.connectDelay(to: address, at: time, timeout: policy.connectTimeout, connects: policy.connects)
     }
 
     /// The duration of all connects to an address that does not answer.

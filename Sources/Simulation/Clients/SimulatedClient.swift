@@ -26,38 +26,6 @@ final class SimulatedClient {
     private let links: ClientLinks
     private var rng: RandomStream
 
-    /// The state machine of the write loop for one slot range, which has one command in progress at a time.
-    private struct Lane {
-        var state: State = .idle
-        /// The time of the lane's next step.
-        var at: Int64
-        var startedAt: Int64 = 0
-        /// The attempts of the current command, the connects of the current attempt, and consecutive failed attempts.
-        var attempt: Int = 0
-        var connects: Int = 0
-        var failures: Int = 0
-        var target: Address = noAddress
-        var redirect: Address?
-        /// The next attempt begins with a topology refresh.
-        var needsRefresh: Bool = false
-        var askedAt: Int64 = 0
-        /// The end of the write pause that blocks the command.
-        var heldUntil: Int64 = .min
-        /// When the client closes the connection that it waits on.
-        var cutAt: Int64 = .max
-        var record = WriteRecord()
-    }
-
-    private enum State {
-        case idle, attempting
-        /// The command waits for its reply (`listening`), or for a background reconnect (`queued`).
-        case listening, queued
-        /// It waits for a connect that is going to fail.
-        case connecting
-        /// Its commands succeed at once, so they are skipped until the cluster or the topology changes.
-        case resting
-    }
-
     init(
         _ setup: ClientSetup, _ world: ClusterSimulation, start: Int64, pause: Int64?, hungServers: HungServers,
         rng: (UInt64) -> RandomStream
@@ -157,7 +125,7 @@ final class SimulatedClient {
         guard let delay = behaviour.refresh.endsWaitsAfter else { return }
         links.stopReconnecting(exceptTo: topology.servers)
         for part in lanes.indices where !topology.servers.contains(lanes[part].target) {
-            guard [.queued, .listening, .connecting].contains(lanes[part].state) else { continue }
+            guard [.queued, .listening, .connecting, .repeatingSyn].contains(lanes[part].state) else { continue }
             lanes[part].cutAt = min(lanes[part].cutAt, time + delay)
             lanes[part].at = min(lanes[part].at, lanes[part].cutAt)
         }
@@ -179,6 +147,7 @@ final class SimulatedClient {
         switch lanes[part].state {
         case .listening: awaitReply(part, world, at: time)
         case .connecting: failToConnect(part, at: time)
+        case .repeatingSyn: connect(part, world, at: time)
         case .idle, .resting, .attempting, .queued: attempt(part, world, at: time)
         }
     }
@@ -235,6 +204,9 @@ final class SimulatedClient {
 
     private func connect(_ part: Int, _ world: ClusterSimulation, at time: Int64) {
         let target = lanes[part].target
+        if let delay = world.connectDelay(to: target, at: time, timeout: behaviour.connectTimeout) {
+            return wait(part, .repeatingSyn, until: time + delay)
+        }
         switch world.connectClient(to: target, at: time) {
         case .accepted(let process):
             links.open(target, process, world)
@@ -282,6 +254,9 @@ final class SimulatedClient {
         _ part: Int, on link: ClientLinks.Link, _ world: ClusterSimulation, at time: Int64
     ) {
         guard time >= max(lanes[part].heldUntil, link.heldUntil) else { return listen(part, at: time) }
+        if let arrival = links.send(on: link, world, at: time) {
+            return listen(part, at: time, nextPoll: min(arrival, links.deadline(of: link, at: time)))
+        }
         let answer = world.write(toPart: part, at: link.process, time: time)
         links.noteAnswer(link.address, isSilence: answer == .silence, at: time)
         switch answer {

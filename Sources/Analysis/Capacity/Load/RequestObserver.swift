@@ -21,6 +21,7 @@ struct RequestObserver: WorldObserver {
     private let slots: [Double]
     private let horizon: Int64
     private var survivorLoad: SurvivorLoad
+    private var clients: RetryingClients
 
     private var lastTime: Int64 = RequestObserver.start
     /// By piece: its service at the last sample, and its queue.
@@ -45,13 +46,14 @@ struct RequestObserver: WorldObserver {
         slots = capacity.profile.shards.map(\.slots)
         self.horizon = horizon
         survivorLoad = SurvivorLoad(capacity, seed: seed)
+        clients = RetryingClients(timeout: capacity.demand.expectations.timeout)
     }
 
     mutating func observe(at time: Int64, _ world: ClusterSimulation) -> Int64? {
         let previous = services
         let previousMasters = masters
         let seconds = Double(time - lastTime) / 1e9
-        services = (0..<world.slotPieceCount).map { world.service(ofPiece: $0, at: time) }
+        services = (0..<world.slotPieceCount).map { clients.service(ofPiece: $0, at: time, world) }
         queues += services.dropFirst(queues.count).map { _ in 0 }
         if previous.isEmpty { replicasBefore = services.map(\.readingReplicas) }
         findMasters()

@@ -19,12 +19,18 @@ extension ClusterSimulation {
         return pods.firstAddress(ofPodAt: address)
     }
 
+    /// The address to which a result of `addressForClients` leads now.
+    func resolvedForClients(_ address: Address, at time: Int64) -> Address {
+        guard let pods, pods.deployment.clientEndpoint == .hostname else { return address }
+        return pods.cachedAddress(ofPodAt: address, at: faultTime + time)
+    }
+
     /// - Parameter address: a result of `addressForClients`.
     package func connectClient(to address: Address, at time: Int64) -> ConnectAnswer {
         guard let pods, pods.deployment.clientEndpoint == .hostname, address != noAddress else {
             return connect(to: address, at: time)
         }
-        let answer = connect(to: pods.cachedAddress(ofPodAt: address, at: faultTime + time), at: time)
+        let answer = connect(to: resolvedForClients(address, at: time), at: time)
         if case .accepted(let p) = answer, !pods.isAddressCurrent(of: p, at: faultTime + time) { return .silence }
         return answer
     }

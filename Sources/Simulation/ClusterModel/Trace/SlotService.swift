@@ -15,11 +15,11 @@ package struct SlotService: Sendable {
     package let slotCount: Int
     /// Their current or last master; nil if they never had one.
     package let master: Int?
-    package let writes: Answer
+    package internal(set) var writes: Answer
     /// The answer to reads at the master.
-    package let reads: Answer
+    package internal(set) var reads: Answer
     /// The time since the fault in which they had no master that accepts writes, ns.
-    package let downtime: Int64
+    package internal(set) var downtime: Int64
     /// The replicas that answer reads for them.
     package let readingReplicas: Int
     /// The master's child process produces a snapshot for a full resync.
