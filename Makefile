@@ -12,7 +12,7 @@ LIBRARY  := $(LINKED)/libSlowStorage.so
 
 .PHONY: run build test test-slow test-all test-build quick answers soak capacity-checks servers lint python-lint workflow-lint
 .PHONY: bench bench-overview bench-watch
-.PHONY: install uninstall package standalone package-test kubernetes-test api-test sizing-test announcement
+.PHONY: install uninstall package standalone package-test kubernetes-test api-test sizing-test network-test announcement
 .PHONY: dependencies test-dependencies report-dependencies venv-dependencies package-dependencies system-packages
 .PHONY: lint-dependencies
 
@@ -190,6 +190,16 @@ sizing-test: $(if $(filter file,$(origin REHEARSE)),build) package-dependencies
 	python3 -B Tests/Sizing/run.py "$(REHEARSE)" redis-server $(filter-out .build/servers/redis-server=6.%,$(SERVERS)) \
 		$(if $(WORKLOADS),--workloads $(WORKLOADS))
 
+## Saves the forecasts of 12 network faults, tries each 8 times on SERVERS or else redis-server, and compares them.
+## Needs root, and takes about 8 minutes per server. Trials are kept in .build/network; delete it to start over.
+## REHEARSE=PATH tests that program instead of building one.
+network-test: $(if $(filter file,$(origin REHEARSE)),build) package-dependencies
+	@for need in redis-server:redis-server ip:iproute2 nft:nftables; do \
+		command -v $${need%:*} >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=$${need#*:} || exit 1; \
+	done
+	nice -n -10 python3 -B Tests/Network/trials.py "$(REHEARSE)" .build/network $(or $(SERVERS),redis-server)
+	python3 -B Tests/Network/check.py .build/network --rehearse "$(REHEARSE)"
+
 ## Downloads other server versions from conda-forge. Needs micromamba.
 servers:
 	for server in redis-server=6.2 redis-server=7.2 redis-server=7.4 redis-server=8.6 redis-server=8.8 \
@@ -234,7 +244,7 @@ dependencies:
 # If one of these programs is missing, its tests are skipped with a message.
 test-dependencies:
 	@for need in redis-server:redis-server kubectl:kubernetes-client gnuplot:gnuplot-nox chromium:chromium mandoc:mandoc \
-		promtool:prometheus tmux:tmux groff:groff-base curl:curl openssl:openssl ip:iproute2 xz:xz-utils; do \
+		promtool:prometheus tmux:tmux groff:groff-base curl:curl openssl:openssl ip:iproute2 nft:nftables xz:xz-utils; do \
 		command -v $${need%:*} >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=$${need#*:} || \
 		echo "tests that need $${need%:*} are skipped" >&2; \
 	done

@@ -10,7 +10,8 @@ import Testing
 
 @testable import Lab
 
-@Suite("Network faults on real servers", .slow, .serialized, .enabled(if: Servers.canRun && NetworkNamespaces.areAllowed))
+@Suite(
+    "Network faults on real servers", .slow, .serialized, .enabled(if: Servers.canRun && NetworkNamespaces.areAllowed))
 struct NetworkTrialTests {
     private static var spaces: Set<String> {
         let names = try? FileManager.default.contentsOfDirectory(atPath: "/run/netns")
