@@ -36,6 +36,8 @@ package struct Report: Sendable, Equatable {
     var recordings: RecordingSet?
     /// The picture below the dashboard. Terminals and Markdown omit it.
     package var drawing: Drawing?
+    /// Shown with each picture of a placement that is not known to be the real one.
+    var placementNote: String?
     /// Whether a terminal also lists the assumptions and limitations.
     package var showsAssumptions = false
     /// Explanations of the report's terms, and the next steps.

@@ -17,6 +17,8 @@ package struct ClusterInput: Sendable {
     package var paths: [String]
     /// The `--set` options. Each has a full key, or a shorthand such as `workers=3` that becomes an `InputDraft`.
     package var overrides: [String]
+    /// Values that a live cluster has reported, in the form of `overrides`, which take precedence over them.
+    package var observed: [String] = []
     /// The path of the workload file (`--demand`).
     package let demand: String?
     package var history = HistoryInput()
@@ -60,6 +62,7 @@ package struct ClusterInput: Sendable {
     /// This input in the form that the model readers take.
     package var forReader: ModelInput {
         var input = ModelInput(paths, overrides: overrides, files: files)
+        input.observed = observed
         input.demand = demand
         input.history = history
         input.traces = traces

@@ -1,6 +1,7 @@
 import Answers
 import ArgumentParser
 import Requests
+import Results
 import Scenarios
 
 /// Compares two models.
@@ -48,8 +49,9 @@ struct CompareModelsCommand: ParsableCommand {
             host: Terminal(isQuiet: runs.progress.isQuiet))
         let withHistory = try demand.history.added(to: input, ofCluster: [input.paths[0]])
         let options = StudyOptions(withHistory, seed: runs.random.seed, threads: runs.threadCount)
-        let answer = try ModelComparisonRequest(options, names: (first, second), scenario: scenario).answer(
+        var answer = try ModelComparisonRequest(options, names: (first, second), scenario: scenario).answer(
             statistics: Expressions.statistics(statistic, option: "--statistic"), plan: runs.plan())
+        if !answer.isComplete { answer.result.interrupted = true }
         try output.emit(answer.result)
         if !answer.isComplete { throw ExitCode(Interruption.exitStatus) }
     }

@@ -100,9 +100,10 @@ struct RareCommand: ParsableCommand {
             Console.error("interrupted before the event could be counted: its probability is still unknown")
             throw ExitCode(Interruption.exitStatus)
         }
-        try emit(
-            RareResult.answer(
-                study, loaded, scenario: scenario, event: event, estimate: estimate, arguments: arguments(scenario)))
+        var result = RareResult.answer(
+            study, loaded, scenario: scenario, event: event, estimate: estimate, arguments: arguments(scenario))
+        if Interruption.isRequested { result.interrupted = true }
+        try emit(result)
         if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }
         if estimate.isUnreliable { throw ExitCode(ExpectationStatus.undecided) }
         return true

@@ -26,6 +26,7 @@ struct ResultEnvelope {
     private var roles: RoleSource?
     /// Pods, or processes on hosts.
     private var platform: ResultHeader.Platform?
+    private var isPlacementAssumed = false
     /// The unverified condition under which the advice was simulated.
     private var advisedOnlyIf: String?
 
@@ -53,9 +54,10 @@ struct ResultEnvelope {
         addDetails(of: loaded, arguments)
     }
 
-    /// Records the platform and the source of the roles.
+    /// Records the platform, and the sources of the roles and of the placement.
     mutating func addDetails(of loaded: LoadedModel, _ arguments: [String]) {
         platform = loaded.model.kubernetes == nil ? .processes : .kubernetes
+        isPlacementAssumed = loaded.isPlacementAssumed
         let notice = RoleNotice(name, loaded, arguments: arguments, settings: settings)
         roles = notice.source
         advisedOnlyIf = notice.condition.forAdvice
@@ -63,7 +65,8 @@ struct ResultEnvelope {
 
     var header: ResultHeader {
         ResultHeader(
-            format: "rehearse.\(name)/v1", version: ResultHeader.currentVersion, platform: platform, roles: roles)
+            format: "rehearse.\(name)/v1", version: ResultHeader.currentVersion, platform: platform, roles: roles,
+            placementAssumed: isPlacementAssumed ? true : nil)
     }
 
     var provenance: ResultProvenance {
@@ -79,6 +82,16 @@ struct ResultEnvelope {
         guard let advisedOnlyIf, var change else { return ChangeAdvice(bestChange: change) }
         change.onlyIf = advisedOnlyIf
         return ChangeAdvice(bestChange: nil, conditionalChange: change)
+    }
+}
+
+extension LoadedModel {
+    /// Whether Rehearse has chosen the servers' workers, hosts or zones, because the files don't show them.
+    fileprivate var isPlacementAssumed: Bool {
+        if spread != nil, case .processes(let deployment) = model.deployment, deployment.hosts.count > 1 { return true }
+        // CLUSTER NODES shows the real addresses. It is only assumed that each of them is a host.
+        if model.evidence.placement == .assumed { return model.evidence.roles.source != .observed }
+        return model.evidence.placement == .unknown
     }
 }
 

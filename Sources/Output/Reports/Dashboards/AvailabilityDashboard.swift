@@ -16,7 +16,7 @@ struct AvailabilityDashboard {
         return Dashboard(
             tone: tone, verdict: verdict, explanation: [result.study.answer], tiles: tiles,
             cards: [downtimeCard, causes, plan]
-        ).gated(by: result.gate?.conditions).interrupted(if: !result.study.complete)
+        ).gated(by: result.gate?.conditions)
     }
 
     private var tone: Tone {

@@ -35,7 +35,7 @@ struct CapacityDashboard {
             let text = Markup.text("p", "\(notice) To use the real roles:")
             dashboard.details = [Card("The roles of the servers are assumed", [text, Markup.code([command])])]
         }
-        return dashboard.gated(by: result.gate?.conditions).interrupted(if: result.interrupted == true)
+        return dashboard.gated(by: result.gate?.conditions)
     }
 
     private var verdict: String {

@@ -91,7 +91,6 @@ extension AdviseResult {
             Card("Median write downtime", width: .half, [chart.markup]), Card("Advised changes", width: .half, [list]),
         ]
         return Dashboard(tone: tone, verdict: verdict, explanation: [study.answer], tiles: tiles, cards: cards)
-            .interrupted(if: !study.complete)
     }
 
     private static func tone(_ loss: PermanentLoss) -> Tone {

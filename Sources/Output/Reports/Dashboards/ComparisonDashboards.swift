@@ -98,7 +98,7 @@ extension SweepTable {
             tone: expectations.map { Tone($0.verdict) }.max() ?? .neutral,
             verdict: names.isEmpty ? "The result contains no statistics" : verdict,
             explanation: [expectations.summary ?? question], tiles: tiles
-        ).depending(on: header.roles).interrupted(if: !complete)
+        ).depending(on: header.roles)
     }
 
     /// The lowest and highest value of a statistic across the alternatives, as text.

@@ -36,7 +36,7 @@ struct ReplayDashboard {
         return Dashboard(
             tone: tone, verdict: sentences[0], explanation: sentences.dropFirst().map { "\($0)." }, tiles: tiles(tone),
             cards: cards
-        ).gated(by: result.gate?.conditions).interrupted(if: !result.complete)
+        ).gated(by: result.gate?.conditions)
     }
 
     private var agreement: (tone: Tone, verdict: String) {

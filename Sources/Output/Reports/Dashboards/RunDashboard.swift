@@ -28,9 +28,9 @@ struct RunDashboard {
 
     var dashboard: Dashboard {
         var dashboard = Dashboard(
-            tone: tone, verdict: verdict, explanation: explanation, tiles: tiles,
+            tone: tone, verdict: verdict + reservation, explanation: explanation, tiles: tiles,
             cards: [RunLanes(result)?.card, distribution, Card(bestFix: result.advice)].compactMap(\.self)
-        ).depending(on: result.header.roles).interrupted(if: result.interrupted == true)
+        ).depending(on: result.header.roles)
         if status == .unknown, dashboard.tone < .unknown {
             dashboard.tone = .unknown
             dashboard.explanation.append("The input lacks facts that could change this. The overview names them.")
@@ -43,8 +43,6 @@ struct RunDashboard {
         let expectationsTone = expectations.map { Tone($0.verdict) }.max() ?? .neutral
         // The user's expectations may allow some runs to fail.
         if status == .down { return expectationsTone == .ok ? .warn : .down }
-        let outcomes = result.probabilities
-        let isDamaged = [outcomes.withoutReplica, outcomes.withoutPod, outcomes.undrained].contains { $0.count > 0 }
         let hasRemark = isDamaged || result.remains != nil || result.drift != nil || contradictsIncident
         return status == .warn || hasRemark || exceedsDefault ? max(expectationsTone, .warn) : expectationsTone
     }
@@ -67,6 +65,23 @@ struct RunDashboard {
                 + "limit of \(Amounts.setting(defaultLimit))"
         }
         return "Writes stop for \(time(downtime.p50)) in the median run, and for \(time(downtime.p99)) at p99"
+    }
+
+    /// The end of a verdict that would sound like good news on an orange banner.
+    private var reservation: String {
+        let missesLimit = exceedsDefault || expectations.contains { $0.verdict != .met }
+        guard status != .down, unrecoveredFraction == 0, keyLossFraction == 0, !missesLimit, tone == .warn else {
+            return ""
+        }
+        if contradictsIncident { return ", but the observed incident differs" }
+        if result.drift != nil, result.remains == nil { return ", but the cluster is less safe afterwards" }
+        return isDamaged || result.remains != nil
+            ? ", but problems can remain afterwards" : ", but there are other risks"
+    }
+
+    private var isDamaged: Bool {
+        let outcomes = result.probabilities
+        return [outcomes.withoutReplica, outcomes.withoutPod, outcomes.undrained].contains { $0.count > 0 }
     }
 
     private var explanation: [String] {

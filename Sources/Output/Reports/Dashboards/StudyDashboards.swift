@@ -13,7 +13,7 @@ extension Dashboard {
         self = Dashboard(
             tone: tone, verdict: verdict, tiles: tiles, cards: cards + [Card(bestFix: advice)],
             notice: Envelope(roles: header.roles).notices
-        ).interrupted(if: !study.complete)
+        )
     }
 }
 

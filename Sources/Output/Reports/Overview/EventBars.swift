@@ -104,6 +104,8 @@ struct EventBars {
         var builder = StoryPlaybackBuilder(example.scene, before: [], story: example.story, horizon: example.horizon)
         let end = example.downtime.map { "Downtime in this run: \(Event.time($0))." } ?? "Writes have not resumed."
         let story = StoryDrawing(playback: builder.playback(end: end), name: id).markup
-        return Markup.element("details", class: "replay", [Markup.text("summary", "Replay a typical run"), story])
+        let note = cluster.topology?.observed == false ? Markup.note(PlacementMap.exampleNote) : ""
+        return Markup.element(
+            "details", class: "replay", [Markup.text("summary", "Replay a typical run"), note + story])
     }
 }

@@ -70,7 +70,7 @@ struct TopologyCard {
         }
         let legend =
             "Masters are filled and replicas outlined, each with its shard number. FATAL: losing it stops writes."
-        let placementNote = topology.observed ? "" : " The input has no placement, so this is one example."
+        let placementNote = topology.observed ? "" : " \(PlacementMap.exampleNote)"
         let parts = [
             Markup.element("div", class: "areas", zones + [topology.nfs.map(storage)].compactMap(\.self)),
             Markup.text("p", class: "muted", legend + placementNote),

@@ -15,7 +15,7 @@ extension OverviewResult: Reportable {
         report.sections = (clusters.flatMap(sections) + [gateSection]).filter { !$0.isEmpty }
         for index in report.sections.indices { report.sections[index].isOnDashboard = true }
         if room == .file { report.dashboards = clusters.map { OverviewDashboard(cluster: $0, result: self).dashboard } }
-        return report
+        return report.interrupted(if: !complete, in: room)
     }
 
     private func notice(_ cluster: ClusterOverview) -> [Report.Block] {

@@ -39,16 +39,6 @@ struct Dashboard: Sendable, Equatable {
         return dashboard
     }
 
-    /// Marks the result of a command that was stopped early, which is never shown as healthy.
-    func interrupted(if isInterrupted: Bool) -> Dashboard {
-        guard isInterrupted else { return self }
-        var dashboard = self
-        dashboard.tone = max(tone, .unknown)
-        dashboard.verdict = "Incomplete: \(verdict)"
-        dashboard.explanation.append("The command was interrupted, so the result is incomplete.")
-        return dashboard
-    }
-
     /// A result that rests on assumed roles is never green.
     func depending(on roles: RoleSource?) -> Dashboard {
         guard tone == .ok, roles?.notice != nil else { return self }
@@ -165,6 +155,23 @@ struct Card: Sendable, Equatable {
 }
 
 extension Report {
+    /// Marks the file of a command that was stopped early, which is never shown as healthy. On a terminal, the command
+    /// says so itself.
+    func interrupted(if isInterrupted: Bool, in room: Room) -> Report {
+        guard isInterrupted, room == .file else { return self }
+        let sentence = Block.paragraph("The command was interrupted, so the result is incomplete.")
+        var report = self
+        report.notice.insert(sentence, at: 0)
+        report.dashboards = HTMLArticle(report: self, number: 1).dashboards.map { complete in
+            var dashboard = complete
+            dashboard.tone = max(complete.tone, .unknown)
+            dashboard.verdict = "Incomplete: \(complete.verdict)"
+            dashboard.notice?.insert(sentence, at: 0)
+            return dashboard
+        }
+        return report
+    }
+
     /// Adds the dashboard if the report is for a file. For a terminal, the dashboard is not even computed.
     func headed(by dashboard: @autoclosure () -> Dashboard, in room: Room) -> Report {
         var report = self

@@ -81,12 +81,14 @@ struct HTMLArticle {
     }
 
     private var drawing: String {
+        let note =
+            report.placementNote.map { Markup.element("div", class: "notice unknown", [Markup.text("p", $0)]) } ?? ""
         switch report.drawing {
         case .story(let playback, let headline):
             let isVerdict = dashboards.contains { $0.verdict == headline }
             return (isVerdict ? "" : Markup.text("h2", class: "headline", headline))
-                + StoryDrawing(playback: playback, name: "\(number)").markup
-        case .pictures(let pictures): return ScenePicture.markup(pictures)
+                + note + StoryDrawing(playback: playback, name: "\(number)").markup
+        case .pictures(let pictures): return note + ScenePicture.markup(pictures)
         case nil: return ""
         }
     }

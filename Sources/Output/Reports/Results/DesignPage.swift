@@ -3,7 +3,8 @@ import Wording
 
 extension DesignResult: Reportable {
     package func report(in room: Report.Room) -> Report {
-        DesignPage(result: self).report.headed(by: dashboard.interrupted(if: interrupted == true), in: room)
+        DesignPage(result: self).report.headed(by: dashboard, in: room)
+            .interrupted(if: interrupted == true, in: room)
     }
 }
 

@@ -8,6 +8,7 @@ struct Envelope {
     var version: String?
     var platform: ResultHeader.Platform?
     var roles: RoleSource?
+    var isPlacementAssumed = false
     /// The result's answer. Notices leave out anything that it already says.
     var answer: String?
     var command: String?
@@ -26,6 +27,7 @@ struct Envelope {
     /// Fills in the parts that the result has. Other parts stay empty.
     func fill(_ report: inout Report) {
         report.notice = notices
+        report.placementNote = placementNote
         report.settingsLine = command.flatMap(SettingsLine.text(command:))
         report.reproduction = reproduction
         report.assumptions = assumptions
@@ -36,6 +38,8 @@ struct Envelope {
             report.change = change.blocks
         }
     }
+
+    var placementNote: String? { isPlacementAssumed ? PlacementMap.exampleNote : nil }
 
     var notices: [Report.Block] { outageNotice + assumedRolesNotice }
 
@@ -139,7 +143,8 @@ extension Envelope {
         engine: String? = nil, settings: [String] = [], advice: ChangeAdvice? = nil
     ) {
         self.init(
-            version: header.version, platform: header.platform, roles: header.roles, command: provenance?.command,
+            version: header.version, platform: header.platform, roles: header.roles,
+            isPlacementAssumed: header.placementAssumed == true, command: provenance?.command,
             seed: seed, replications: replications, engine: engine, settings: settings, change: advice?.change,
             provenance: provenance)
     }

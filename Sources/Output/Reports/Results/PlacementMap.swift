@@ -13,6 +13,8 @@ struct PlacementMap {
     private static let maxWorkers = 12
     private static let maxServersPerWorker = 40
 
+    static let exampleNote = "The input has no placement, so this is one example."
+
     private struct Server {
         var name: String
         var shard: Int

@@ -12,42 +12,51 @@ package protocol Reportable: CommandResult {
 extension LossesResult: Reportable {
     package func report(in room: Report.Room) -> Report {
         LossesPage(result: self).report.headed(by: dashboard, in: room)
+            .interrupted(if: !study.complete, in: room)
     }
 }
 
 extension RestartResult: Reportable {
     package func report(in room: Report.Room) -> Report {
         RestartPage(result: self).report.headed(by: dashboard, in: room)
+            .interrupted(if: !study.complete, in: room)
     }
 }
 
 extension TradeoffResult: Reportable {
     package func report(in room: Report.Room) -> Report {
         TradeoffPage(result: self, room: room).report.headed(by: dashboard, in: room)
+            .interrupted(if: !study.complete, in: room)
     }
 }
 
 extension MaintenanceResult: Reportable {
     package func report(in room: Report.Room) -> Report {
         MaintenancePage(result: self).report.headed(by: dashboard, in: room)
+            .interrupted(if: !study.complete, in: room)
     }
 }
 
 extension AvailabilityResult: Reportable {
     package func report(in room: Report.Room) -> Report {
         AvailabilityPage(result: self, room: room).report.headed(
-            by: AvailabilityDashboard(result: self).dashboard, in: room)
+            by: AvailabilityDashboard(result: self).dashboard, in: room
+        )
+        .interrupted(if: !study.complete, in: room)
     }
 }
 
 extension ClientsResult: Reportable {
     package func report(in room: Report.Room) -> Report {
         ClientsPage(result: self, room: room).report.headed(by: dashboard, in: room)
+            .interrupted(if: !study.complete, in: room)
     }
 }
 
 extension RareResult: Reportable {
-    package func report(in room: Report.Room) -> Report { RarePage(result: self).report }
+    package func report(in room: Report.Room) -> Report {
+        RarePage(result: self).report.interrupted(if: interrupted == true, in: room)
+    }
 }
 
 extension CheckResult: Reportable {
@@ -69,12 +78,14 @@ extension PodPlacementResult: Reportable {
 extension SweepTable: Reportable {
     package func report(in room: Report.Room) -> Report {
         SweepPage(result: self, room: room).report.headed(by: dashboard, in: room)
+            .interrupted(if: !complete, in: room)
     }
 }
 
 extension ModelComparisonResult: Reportable {
     package func report(in room: Report.Room) -> Report {
         ModelComparisonPage(result: self, room: room).report.headed(by: dashboard, in: room)
+            .interrupted(if: interrupted == true, in: room)
     }
 }
 
@@ -85,24 +96,28 @@ extension TimelineResult: Reportable {
 extension ReplayResult: Reportable {
     package func report(in room: Report.Room) -> Report {
         ReplayPage(result: self, room: room).report.headed(by: ReplayDashboard(result: self).dashboard, in: room)
+            .interrupted(if: !complete, in: room)
     }
 }
 
 extension RunResult: Reportable {
     package func report(in room: Report.Room) -> Report {
         RunPage(result: self, room: room).report.headed(by: RunDashboard(result: self).dashboard, in: room)
+            .interrupted(if: interrupted == true, in: room)
     }
 }
 
 extension CapacityResult: Reportable {
     package func report(in room: Report.Room) -> Report {
         CapacityPage(result: self, room: room).report.headed(by: CapacityDashboard(result: self).dashboard, in: room)
+            .interrupted(if: interrupted == true, in: room)
     }
 }
 
 extension AdviseResult: Reportable {
     package func report(in room: Report.Room) -> Report {
         AdvicePage(result: self).report.headed(by: dashboard, in: room)
+            .interrupted(if: !study.complete, in: room)
     }
 }
 

@@ -111,7 +111,9 @@ struct RunFigures {
 
     var placement: Report.Picture? {
         guard let placement = result.placement else { return nil }
-        return PlacementMap(placement: placement).figure
+        var figure = PlacementMap(placement: placement).figure
+        if result.header.placementAssumed == true { figure?.description += " \(PlacementMap.exampleNote)" }
+        return figure
     }
 
     // MARK: Sensitivity

@@ -76,11 +76,13 @@ package struct ModelComparisonResult: CommandResult {
     package var differences: [Difference]
     /// The scenarios that both models have.
     package var scenarios: [Scenario]
+    /// True if the command was interrupted, so that the result is incomplete.
+    @OmittedIfNil package var interrupted: Bool?
     @Inline package var provenance: ResultProvenance
 
     package init(
         header: ResultHeader, first: String, second: String, seed: UInt64, differences: [Difference],
-        scenarios: [Scenario], provenance: ResultProvenance
+        scenarios: [Scenario], interrupted: Bool? = nil, provenance: ResultProvenance
     ) {
         self.header = header
         self.first = first
@@ -88,6 +90,7 @@ package struct ModelComparisonResult: CommandResult {
         self.seed = seed
         self.differences = differences
         self.scenarios = scenarios
+        self.interrupted = interrupted
         self.provenance = provenance
     }
 }

@@ -52,13 +52,15 @@ package struct RareResult: CommandResult {
     package var unseenAtMost: Numeral?
     /// The delays that are unusual in the runs with the event, the strongest first.
     package var causes: [Cause]
+    /// True if the command was interrupted, so that the result is incomplete.
+    @OmittedIfNil package var interrupted: Bool?
     @Inline package var provenance: ResultProvenance
 
     package init(
         header: ResultHeader, model: String, scenario: String, set: [String], seed: UInt64, event: String,
         replications: Int, hits: Int, effectiveHits: Double? = nil, searched: Int, probability: Numeral? = nil,
         interval: [Numeral?], trusted: Bool, meanLikelihoodRatio: Double? = nil, likelihoodRatioInterval: Bounds? = nil,
-        unseenAtMost: Numeral? = nil, causes: [Cause], provenance: ResultProvenance
+        unseenAtMost: Numeral? = nil, causes: [Cause], interrupted: Bool? = nil, provenance: ResultProvenance
     ) {
         self.header = header
         self.model = model
@@ -77,6 +79,7 @@ package struct RareResult: CommandResult {
         self.likelihoodRatioInterval = likelihoodRatioInterval
         self.unseenAtMost = unseenAtMost
         self.causes = causes
+        self.interrupted = interrupted
         self.provenance = provenance
     }
 }

@@ -9,12 +9,18 @@ package struct ResultHeader: Codable, Sendable {
     /// `kubernetes`, or `processes` for servers on hosts.
     @OmittedIfNil package var platform: Platform?
     @OmittedIfNil package var roles: RoleSource?
+    /// True if the input does not say where the servers run, so that any placement in the result is an example.
+    @OmittedIfNil package var placementAssumed: Bool?
 
-    package init(format: String, version: String, platform: Platform? = nil, roles: RoleSource? = nil) {
+    package init(
+        format: String, version: String, platform: Platform? = nil, roles: RoleSource? = nil,
+        placementAssumed: Bool? = nil
+    ) {
         self.format = format
         self.version = version
         self.platform = platform
         self.roles = roles
+        self.placementAssumed = placementAssumed
     }
 }
 
