@@ -90,7 +90,9 @@ struct DataLossTests {
     func cut() {
         // Master 0 is alone on one host. The others are the majority, and keep serving.
         let hosts = [0, 1, 1, 1, 1, 1]
-        let apart = Action.cutNode(.node("h0"), duration: 15_000_000_000)
+        let apart = Action.dropPackets(.node("h0"), PacketDrop(hasClientsInside: true), duration: 15_000_000_000)
+        let hidden = outcome(model(replicas: 1, hosts: hosts), .cutNode(.node("h0"), duration: 15_000_000_000))
+        #expect(hidden.promoted && hidden.writesLost <= 1, "clients on the far side can't write to it")
         let lost = outcome(model(replicas: 1, hosts: hosts), apart)
         // It keeps accepting writes for a node timeout.
         #expect(lost.writesLost > 1.5 * Self.load && lost.writesLost < 3.5 * Self.load, "\(lost.writesLost)")

@@ -28,6 +28,7 @@ struct StalledStreamTests {
     /// cut off (data), and over 40 unanswered connects, between two namespaces on Linux 6.18.
     @Test(arguments: [
         (Retransmission.forData, [0.208, 0.634, 1.467, 3.131, 6.53, 13.19, 26.51]),
+        (.forRequests, [0.208, 0.415, 0.831, 1.664, 3.327, 6.689, 13.35, 26.66]),
         (.forConnects(linear: 4), [1.017, 2.042, 3.065, 4.089, 5.12]),
     ])
     func `TCP tries again when a real kernel does`(series: Retransmission, measured: [Double]) {

@@ -84,7 +84,8 @@ package struct WriteLossStudy: Sendable {
             faults.append(standard.crash(worker))
             faults.append(
                 standard.scenario(
-                    "cut off \(worker) for 1 min", .cutNode(.node(worker), duration: 60_000_000_000),
+                    "cut off \(worker) for 1 min",
+                    .dropPackets(.node(worker), PacketDrop(hasClientsInside: true), duration: 60_000_000_000),
                     horizon: standard.horizon + 60_000_000_000))
         }
         return faults

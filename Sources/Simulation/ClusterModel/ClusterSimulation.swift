@@ -90,6 +90,8 @@ package final class ClusterSimulation {
     let links: UnsafeMutablePointer<ReplicaLink>
     /// The last replication history ID (the model's replid) assigned. The initial histories are numbered from 1.
     var lastHistory: UInt32 = 0
+    /// By replica: its connection, while a network fault drops some of its packets.
+    var lossyStreams: [Int: LossyStream] = [:]
 
     // Trace
     var availability = Availability()
@@ -258,6 +260,12 @@ package final class ClusterSimulation {
             if network.isCurrentConnection(connection, generation) {
                 network.releaseHeld(connection, at: now, &events, &bus)
             }
+        case .retransmit(let connection, let generation): network.retransmit(connection, generation, &events, &bus)
+        case .lossyStream(let r, let step): continueLossyStream(to: Int(r), step)
+        case .clientsStall(let p, let fault, let isStalled):
+            network.setStallsClients(isStalled, of: Int(p), by: Int(fault))
+            servingChanged(at: now)
+        case .flap(let step): flap(Int(step))
         case .replication(let p, let generation, let step):
             if processes[Int(p)].generation == generation { replicationStep(Int(p), step) }
         case .creation: continueCreation()

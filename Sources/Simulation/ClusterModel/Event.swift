@@ -16,12 +16,20 @@ enum Event: BitwiseCopyable {
     case closed(ConnectionID, generation: UInt32, atAcceptor: Bool)
     /// The acknowledgement that a held message waits for.
     case acknowledged(ConnectionID, generation: UInt32)
+    /// A TCP timer of a bus connection that loses packets.
+    case retransmit(ConnectionID, generation: UInt32)
+    /// The next writes and TCP timers of a replica's stream that loses packets.
+    case lossyStream(Int16, step: UInt32)
     /// The next step of a replica's synchronisation.
     case replication(Int16, generation: UInt32, step: UInt32)
     /// A step of the scenario, by index.
     case fault(Int32)
     /// Availability must be evaluated again: a partition ends, or a full disk begins or ceases to block writes.
     case cutEnds
+    /// The clients of a process begin or cease to wait for longer than their timeout, because of a network fault.
+    case clientsStall(Int16, fault: Int32, Bool)
+    /// The link of the workers that a step of the scenario has hit goes down again.
+    case flap(Int32)
     /// A process starts (again).
     case start(Int16, generation: UInt32)
     /// The dataset is loaded: the event loop begins.

@@ -72,7 +72,7 @@ extension ClusterSimulation {
         resetProcesses()
         resetRevisions()
         var uptimeRNG = stream(.wallClock, 1)
-        network.reset(bootAge: Int64(uptimeRNG.uniform() * 1e10))
+        network.reset(bootAge: Int64(uptimeRNG.uniform() * 1e10), losses: stream(.network, Self.lossEntity))
         network.traffic.reset(restBegins: ClusterSimulation.warmUp / 2, faultTime: faultTime)
         storage.reset(clock, stream(.storage, count)) { stream(.storage, $0) }
         resetReplication()

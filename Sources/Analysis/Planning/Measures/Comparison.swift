@@ -135,7 +135,8 @@ struct Comparison {
             }
         case .minReplicas where before.state.workers.count > 1:
             let worker = before.state.workers[0]
-            let cut = StandardFaults(before.model).scenario("cut", .cutNode(.node(worker), duration: 60_000_000_000))
+            let action = Action.dropPackets(.node(worker), PacketDrop(hasClientsInside: true), duration: 60_000_000_000)
+            let cut = StandardFaults(before.model).scenario("cut", action)
             measures = measure("writes lost when \(worker) is cut off for 1 min", .amount) { cluster in
                 let outcomes = cluster.effort.settledOutcomes(cluster.model.underLoad, cut, count: runs)
                 return Summary(outcomes?.map(\.writesLost) ?? [])?.meanEstimate()

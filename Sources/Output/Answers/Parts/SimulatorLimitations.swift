@@ -16,7 +16,7 @@ enum SimulatorLimitations {
             + "latency and false failovers.",
         "Bursts of writes. Unless the workload lists its shards, each is as large and as busy as the busiest.",
         "CPU use by other pods on the worker, unless environment.process.busyNeighbours is set.",
-        "The bandwidth that clients use, and packet loss other than a complete cut.",
+        "The bandwidth that clients use. Partial packet loss does not slow down a full resync, NFS or the kubelet.",
         "NFS: freezes are underestimated if round trips take 1 s or more, and a SIGKILL after an AOF rewrite is "
             + "simulated as if there had been no rewrite.",
         "Releases after \(newest).",

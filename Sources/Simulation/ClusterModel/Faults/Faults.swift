@@ -161,11 +161,7 @@ extension ClusterSimulation {
                     if pods == nil { restartLater(p, restart ?? 0, newAddress: false) }
                 }
             }
-        case .cutNode(let target, let duration), .dropPackets(let target, _, let duration):
-            for p in targets { faults.setVictim(p, wasMaster: nodes[p].isMaster) }
-            pods?.isolate(self, nodes: workers(of: target, targets), duration)
-            cut(targets, from: complement(targets), duration, isHostWide: true)
-            cutStorage(targets, until: duration.map { events.now + $0 } ?? ClusterSimulation.never)
+        case .cutNode, .dropPackets: dropPackets(action, of: targets, step: step)
         case .partition(_, let duration): partition(groups, duration)
         case .link(_, _, let delay, let duration):
             addNetworkFault(groups[0], groups[1], delay: delay, duration)
@@ -209,49 +205,6 @@ extension ClusterSimulation {
     /// Call it after `die`, which would cancel the start. With a nil delay, no start is scheduled.
     private func restartLater(_ p: Int, _ delay: Int64?, newAddress: Bool) {
         if let delay { scheduleStart(p, after: delay, newAddress: newAddress) }
-    }
-
-    // MARK: Network
-
-    private func complement(_ targets: [Int]) -> [Int] { (0..<count).filter { !targets.contains($0) } }
-
-    private func cut(_ a: [Int], from b: [Int], _ duration: Int64?, isHostWide: Bool = false) {
-        addNetworkFault(a, b, delay: nil, duration, isHostWide: isHostWide)
-    }
-
-    private func partition(_ groups: [[Int]], _ duration: Int64?) {
-        for (index, group) in groups.enumerated() {
-            for other in groups[(index + 1)...] { cut(group, from: other, duration) }
-        }
-    }
-
-    /// - Parameter delay: the extra latency between the two groups, ns; nil drops their packets.
-    private func addNetworkFault(_ a: [Int], _ b: [Int], delay: Int64?, _ duration: Int64?, isHostWide: Bool = false) {
-        // This must precede `network.add`: behind a cut, a replica has only the offset that was last stored.
-        for p in 0..<count { updateReplicaOffsets(of: p, at: events.now) }
-        let end = duration.map { events.now + $0 } ?? ClusterSimulation.never
-        var fault = Reachability.Fault(
-            from: events.now, until: end, left: mask(a), right: mask(b), delay: delay, isHostWide: isHostWide)
-        let dropsPackets = delay == nil
-        if dropsPackets, areOnOneLink {
-            // The time at which the hosts' ARP entries for each other expire.
-            fault.forgottenAt = events.now + model.environment.network.staleNeighbour.sample(&faults.rng)
-        }
-        network.add(fault)
-        if dropsPackets {
-            stallBusyStreams(at: events.now)
-            // The partition expires by itself, but availability has to be re-evaluated at that time.
-            if let duration { events.schedule(.cutEnds, at: events.now + duration) }
-            servingChanged(at: events.now)
-        }
-        note(
-            noProcess,
-            dropsPackets ? "packets are dropped between two groups" : "packets are delayed between two groups")
-    }
-
-    /// Whether servers without Kubernetes run on several hosts of one subnet. Traffic between pods is routed instead.
-    private var areOnOneLink: Bool {
-        if case .processes(let deployment) = model.deployment { deployment.hosts.count > 1 } else { false }
     }
 
     /// For each process, whether it is among the targets.

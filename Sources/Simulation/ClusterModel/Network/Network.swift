@@ -16,6 +16,9 @@ struct Network: ~Copyable {
     var connections: Connections
     private(set) var reachability = Reachability()
     var traffic: BusTraffic
+    var lossyLinks = LossyLinks()
+    /// Decides which packets a fault drops.
+    private var lossRNG = RandomStream(key: 0)
     private let count: Int
     /// By process: the index of its host or worker, -1 if it has none.
     private let hosts: UnsafeMutablePointer<Int16>
@@ -28,7 +31,7 @@ struct Network: ~Copyable {
     private let betweenHosts: Distribution
     /// The time from the first unanswered ARP request to EHOSTUNREACH.
     private let unreachableAfter: Distribution
-    private let synRetransmission: Retransmission
+    let synRetransmission: Retransmission
     private let delaysAcknowledgements: Bool
 
     init(model: SystemModel) {
@@ -54,7 +57,9 @@ struct Network: ~Copyable {
     }
 
     /// For the next run, in which every process has yet to be placed.
-    mutating func reset(bootAge: Int64) {
+    mutating func reset(bootAge: Int64, losses: RandomStream) {
+        lossRNG = losses
+        lossyLinks.removeAll()
         self.bootAge = bootAge
         addresses.reset()
         connections.reset()
@@ -84,13 +89,17 @@ struct Network: ~Copyable {
 
     mutating func add(_ fault: Reachability.Fault) { reachability.add(fault) }
 
+    mutating func setStallsClients(_ isStalled: Bool, of p: Int, by fault: Int) {
+        reachability.setStallsClients(isStalled, of: p, by: fault)
+    }
+
     /// Exempts the process from partitions of its old host, because it restarts on another one.
     mutating func leaveCutsOfHost(_ p: Int) { reachability.leaveCutsOfHost(p) }
 
     /// No partition or delay has been added in this run. It stays false after they have ended.
     var isFaultFree: Bool { @inline(__always) get { reachability.faults.isEmpty } }
 
-    /// Until when packets that `p` sends to `q` at `time` are dropped; nil if they get through.
+    /// Until when replication between `p` and `q` is blocked at `time`; nil if it is not.
     @inline(__always)
     func cutUntil(_ p: Int, _ q: Int, at time: Int64) -> Int64? { reachability.cutUntil(p, q, at: time) }
 
@@ -115,6 +124,27 @@ struct Network: ~Copyable {
         var total = delay(from, to)
         if !isFaultFree { total += reachability.extraDelay(from, to, at: time) }
         return total
+    }
+
+    /// The usual time of a packet and its answer, ns.
+    func roundTrip(_ p: Int, _ q: Int, at time: Int64) -> Int64 {
+        2 * (Int64(betweenHosts.quantile(0.5)) + reachability.extraDelay(p, q, at: time))
+    }
+
+    /// Gives `body` the path of a connection from `opener` to `acceptor`.
+    ///
+    /// - Parameter data: the kind of the packets that carry data. All others are small.
+    mutating func withPath<Result>(
+        from opener: Int, to acceptor: Int, data: Reachability.Packet, _ body: (LossyConnection.Path) -> Result
+    ) -> Result {
+        let reachability = reachability
+        var rng = lossRNG
+        defer { lossRNG = rng }
+        return body { end, hasData, time in
+            let packet = Reachability.Packet(isOnBus: data.isOnBus, isLarge: hasData && data.isLarge)
+            let (from, to) = end == .opener ? (opener, acceptor) : (acceptor, opener)
+            return !rng.chance(reachability.loss(of: packet, from: from, to: to, at: time))
+        }
     }
 
     /// When bytes that are ready at `time` are sent successfully; nil if never.
@@ -167,7 +197,8 @@ struct Network: ~Copyable {
     /// does each later one. The first request after the partition is answered, and the SYN follows at once. (Measured
     /// between two bridged namespaces on Linux 6.18: entries expired 28 and 35 s into the partition, and from then on
     /// connects failed every 3.07 s.)
-    mutating func synOutcome(from p: Int, to q: Int, at time: Int64) -> SynOutcome {
+    mutating func synOutcome(from p: Int, to q: Int, isOnBus: Bool, at time: Int64) -> SynOutcome {
+        if reachability.isLossy(p, q, at: time) { return lossyConnect(from: p, to: q, isOnBus: isOnBus, at: time) }
         guard let partitionEnd = cutUntil(p, q, at: time) else { return .arrives(time) }
         let isPermanent = partitionEnd >= ClusterSimulation.never
         let nextSyn =
@@ -186,6 +217,23 @@ struct Network: ~Copyable {
         }
         return arpAnswer < failsAt ? .arrives(arpAnswer) : .unreachable(failsAt)
     }
+
+    /// A replica's connect includes the first exchanges of its handshake, which the same losses delay.
+    private mutating func lossyConnect(from p: Int, to q: Int, isOnBus: Bool, at time: Int64) -> SynOutcome {
+        let syns = synRetransmission
+        let deadline = time + Retransmission.connectTimeout
+        var connection = LossyConnection(roundTrip: roundTrip(p, q, at: time))
+        return withPath(from: p, to: q, data: Reachability.Packet(isOnBus: isOnBus, isLarge: false)) { path in
+            var end = LossyConnection.handshake(at: time, until: deadline, syns: syns, over: path)
+            for _ in 0..<(isOnBus ? 0 : Self.replicationExchanges) {
+                end = end.flatMap { connection.exchange(at: $0, until: deadline, over: path) }
+            }
+            return end.map(SynOutcome.arrives) ?? .lost
+        }
+    }
+
+    /// PING, REPLCONF and PSYNC.
+    private static let replicationExchanges = 3
 
     /// The interval between ARP requests (net.ipv4.neigh.default.retrans_time_ms).
     private static let arpInterval: Int64 = .seconds(1)

@@ -30,11 +30,15 @@ struct Retransmission {
     /// minutes (TCP_RTO_MAX).
     var linear = 0
 
-    private static let maxInterval: Int64 = .seconds(120)
+    static let maxInterval: Int64 = .seconds(120)
 
     /// Linux: the first retransmission timeout is 200 ms (tcp_rto_min) plus the path's own time, in jiffies. Measured
     /// between two namespaces, on average: 0.208, 0.634, 1.467, 3.131, 6.53, 13.2 and 26.5 s after the first packet.
     static let forData = Retransmission(first: .milliseconds(204))
+
+    /// For a single segment, such as a client's request, the tail loss probe comes first, and takes as long. Measured:
+    /// 0.208, 0.415, 0.831, 1.66, 3.33, 6.69, 13.3 and 26.7 s.
+    static let forRequests = Retransmission(first: .milliseconds(204), linear: 1)
 
     /// For an NFS server the round-trip time includes its commits. Measured: 1.6, 3.4, 6.9, 14, 28 and 56 s.
     static let forNFSRequests = Retransmission(first: .milliseconds(214))
@@ -54,7 +58,7 @@ struct Retransmission {
     }
 
     /// Six repetitions of a SYN (tcp_syn_retries), ns.
-    private static let connectTimeout: Int64 = .seconds(127)
+    static let connectTimeout: Int64 = .seconds(127)
 
     /// A lost SYN is resent after one second (TCP_TIMEOUT_INIT), and a few more times at that interval
     /// (tcp_retransmit_timer).

@@ -34,7 +34,7 @@ extension ClusterSimulation {
         }
         var synSentAt = time
         if !network.isFaultFree {
-            switch network.synOutcome(from: p, to: target, at: time) {
+            switch network.synOutcome(from: p, to: target, isOnBus: true, at: time) {
             case .arrives(let arrival): synSentAt = arrival
             case .unreachable(let end): return (acceptor: Connection.noAcceptor, at: end)
             case .lost: return nil

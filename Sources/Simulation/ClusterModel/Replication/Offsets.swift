@@ -32,6 +32,7 @@ extension ClusterSimulation {
     /// The offset up to which the replication stream has reached a replica's kernel.
     func received(_ r: Int, at time: Int64) -> Int64 {
         let source = Int(links[r].source)
+        if !network.isFaultFree, let offset = lossyOffset(of: r) { return max(links[r].offset, offset) }
         guard hasSource(r), time >= links[r].streamHeldUntil,
             network.cutUntil(r, source, at: time) == nil
         else {

@@ -20,6 +20,7 @@ extension ClusterSimulation {
     /// Clears all replication links for the next simulation run.
     func resetReplication() {
         for p in 0..<count { links[p] = ReplicaLink() }
+        lossyStreams.removeAll(keepingCapacity: true)
         lastHistory = UInt32(count)
     }
 
@@ -103,6 +104,8 @@ extension ClusterSimulation {
                 network.addresses.resident(at: nodes[p].replication.following) == source && processes[source].isAlive
                 && network.passes(&links[p].acknowledgementsHeldUntil, from: p, to: source, at: time)
             if isReset { return loseSource(p, at: time) }
+        } else if !network.isFaultFree, lossyOffset(of: p) != nil {
+            acknowledgeWithLoss(p, at: time)
         } else if processes[source].state == .running, processes[source].stalledUntil <= time {
             // Under load, the master's writes keep the link from timing out.
             if underLoad, !links[p].hasUnread,
@@ -114,6 +117,8 @@ extension ClusterSimulation {
                 updateOffset(p, at: time)
                 links[p].acknowledgedOffset = links[p].offset
                 links[p].acknowledgedAt = time
+            } else {
+                noteLag(time - links[p].acknowledgedAt)
             }
         }
         checkSourceTimeout(p, at: time)
@@ -126,6 +131,7 @@ extension ClusterSimulation {
 
     /// Data of the master arrives at a replica.
     private func receiveStream(_ r: Int, from p: Int, at time: Int64, depth: Int = 1) {
+        if !network.isFaultFree, lossyOffset(of: r) != nil { return }
         guard network.passes(&links[r].streamHeldUntil, from: p, to: r, at: time) else { return }
         guard processes[r].state == .running else { return leaveUnread(r, upTo: links[p].offset) }
         links[r].offset = max(links[r].offset, links[p].offset)
@@ -228,7 +234,7 @@ extension ClusterSimulation {
         // PING, AUTH or not, REPLCONF twice, PSYNC: five round trips through two event loops.
         var handshakeDuration: Int64 = 0
         for _ in 0..<10 { handshakeDuration += network.delay(r, q, &rng[r].replication) }
-        switch network.synOutcome(from: r, to: q, at: time) {
+        switch network.synOutcome(from: r, to: q, isOnBus: false, at: time) {
         case .arrives(let synSentAt): scheduleStep(r, at: synSentAt + handshakeDuration)
         case .unreachable(let end):
             links[r].state = .failing
@@ -338,6 +344,7 @@ extension ClusterSimulation {
         nodes[r].replication.linkUp = true
         nodes[r].replication.downSince = 0
         nodes[r].replication.lastInteraction = clock.second(at: events.now)
+        if !network.isFaultFree { beginLossyStream(to: r) }
         note(r, partial ? "in sync (partial)" : "in sync (full)")
         if source >= 0, wantsGoodReplicas(Int(source)) {
             refreshGoodReplicas(Int(source), at: events.now)

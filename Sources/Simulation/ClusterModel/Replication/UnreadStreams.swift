@@ -8,7 +8,7 @@ extension ClusterSimulation {
     /// A partition begins. Busy streams lose their first bytes at once, and the others when they next send.
     func stallBusyStreams(at time: Int64) {
         guard underLoad else { return }
-        for r in 0..<count where links[r].state == .connected {
+        for r in 0..<count where links[r].state == .connected && lossyOffset(of: r) == nil {
             // Called for its side effect: it sets the time until which TCP holds the stream back.
             _ = network.passes(&links[r].streamHeldUntil, from: Int(links[r].source), to: r, at: time)
         }

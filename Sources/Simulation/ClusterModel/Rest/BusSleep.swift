@@ -134,7 +134,7 @@ extension Event {
     /// Whether the event always wakes the bus. The handlers of the others call `noteChange` if they change something.
     var isChange: Bool {
         switch self {
-        case .arrive, .wake, .connectDone, .closed, .acknowledged, .restCheck: false
+        case .arrive, .wake, .connectDone, .closed, .acknowledged, .retransmit, .lossyStream, .restCheck: false
         case .kubernetes(_, let step, _):
             switch step {
             case .probed, .ready, .bind, .reconcile, .upgrade, .drained, .objectRemoved, .unknown, .taint, .operate,
@@ -145,7 +145,7 @@ extension Event {
                 true
             }
         case .replication, .fault, .cutEnds, .start, .loaded, .resume, .exit, .starved, .portClosed, .thaw, .creation,
-            .order, .asked, .handOver, .warmUpEnds, .remoteCall:
+            .order, .asked, .handOver, .warmUpEnds, .remoteCall, .clientsStall, .flap:
             true
         }
     }

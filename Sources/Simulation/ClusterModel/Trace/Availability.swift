@@ -152,22 +152,24 @@ extension ClusterSimulation {
     /// Whether `p` can reach more than half of the nodes, counting itself and dead ones. A master in a minority keeps
     /// serving for a node timeout, but most clients can't reach it, and the writes that it acknowledges are lost once
     /// it is replaced. If a host is partitioned, clients are assumed to be on the other side, however many nodes it
-    /// has.
+    /// has. A grey fault makes `p` unreachable while its clients wait for longer than their timeout.
     func isWithMajority(_ p: Int, at time: Int64) -> Bool {
         if network.isFaultFree { return true }
+        if network.reachability.stallsClients(of: p) { return false }
         if let isCutOff = network.isHostCutOff(p, at: time) { return !isCutOff }
         var reachableCount = 0
-        for q in 0..<count where q == p || network.cutUntil(p, q, at: time) == nil { reachableCount += 1 }
+        for q in 0..<count where q == p || !network.reachability.arePartitioned(p, q, at: time) { reachableCount += 1 }
         // In an even split the first node's side counts, so that one side always has clients.
-        if reachableCount * 2 == count { return p == 0 || network.cutUntil(p, 0, at: time) == nil }
+        if reachableCount * 2 == count { return p == 0 || !network.reachability.arePartitioned(p, 0, at: time) }
         return reachableCount * 2 > count
     }
 
-    /// Whether the server would accept a write at `time`. `availability.acceptsWrites` has the last scan's answer.
+    /// Whether the server gets and accepts writes at `time`. `availability.acceptsWrites` has the last scan's answer.
     private func acceptsWrites(_ p: Int, at time: Int64) -> Bool {
         guard processes[p].state == .running, nodes[p].isMaster, nodes[p].stateIsOk else { return false }
         let isBlocked = processes[p].writesPausedUntil > time || processes[p].stalledUntil > time
         guard !isBlocked, !faults.hasFullDisk(p, at: time) else { return false }
+        if !network.isFaultFree, network.reachability.keepsWriters(from: p, at: time) { return false }
         return hasGoodReplicas(p) && !traits[p].refusesWrites && !isStuckImporting(p)
     }
 

@@ -98,19 +98,26 @@ extension ClusterSimulation {
         }
     }
 
-    /// Packets between the two are dropped, with no scheduled end.
+    /// The bus between the two is cut, with no scheduled end.
     private func isCutPermanently(_ a: Int, _ b: Int) -> Bool {
-        network.cutUntil(a, b, at: events.now) == ClusterSimulation.never
+        network.reachability.faults.contains { $0.stopsBusPermanently && $0.separates(a, b) }
     }
 
     /// A fault keeps the server from its peers for good. Like a server on a dead worker, it need not recover.
     func isCutOffPermanently(_ p: Int) -> Bool {
-        faults.isVictim(p) && (0..<count).contains { !faults.isVictim($0) && isCutPermanently(p, $0) }
+        faults.isVictim(p) && (0..<count).contains { !faults.isVictim($0) && isFaultyPermanently(p, $0) }
+    }
+
+    /// Some or all packets between the two are dropped, with no scheduled end.
+    private func isFaultyPermanently(_ a: Int, _ b: Int) -> Bool {
+        network.reachability.faults.contains {
+            $0.delay == nil && $0.until == ClusterSimulation.never && $0.separates(a, b)
+        }
     }
 
     private var hasPermanentPartition: Bool {
         (0..<count).contains { p in
-            isRunning(p) && (0..<count).contains { q in isRunning(q) && isCutPermanently(p, q) }
+            isRunning(p) && (0..<count).contains { q in isRunning(q) && isFaultyPermanently(p, q) }
         }
     }
 

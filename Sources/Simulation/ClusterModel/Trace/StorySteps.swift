@@ -37,7 +37,9 @@ extension ClusterSimulation {
         case .crashNode(let target, let duration):
             (losesPower(target, step) ?? "\(location(target)) loses power, with \(targetNames) on it")
                 + durationClause(duration)
-        case .cutNode(let target, let duration), .dropPackets(let target, _, let duration):
+        case .dropPackets(let target, let drop, let duration):
+            "\(location(target)) loses \(describe(drop)), with \(targetNames) on it" + durationClause(duration)
+        case .cutNode(let target, let duration):
             (isCutOff(target, step) ?? "\(location(target)) is cut off, with \(targetNames) on it")
                 + durationClause(duration)
         case .partition(_, let duration): "packets between the groups are dropped" + durationClause(duration)
@@ -82,6 +84,22 @@ extension ClusterSimulation {
                 + (duration > 0 ? ", which takes \(durationText(duration))" : "")
         default: ""
         }
+    }
+
+    private func describe(_ drop: PacketDrop) -> String {
+        let percent = (drop.loss * 1e6).rounded() / 1e4
+        let share = drop.loss < 1 ? "\(percent == percent.rounded() ? "\(Int(percent))" : "\(percent)") % of" : "all"
+        let packets: String =
+            switch drop.only {
+            case .all: "its packets"
+            case .bus: "its cluster bus packets"
+            case .data: "its data port's packets"
+            case .incoming: "its incoming packets"
+            case .outgoing: "its outgoing packets"
+            case .large: "its packets of full size"
+            }
+        let flaps = drop.flapping.map { " in \(durationText($0.down)) of every \(durationText($0.down + $0.up))" }
+        return "\(share) \(packets)" + (flaps ?? "")
     }
 
     private func describe(_ fault: NFSFault) -> String {
