@@ -156,6 +156,12 @@ reports/README.md: $(SHIPPED_REPORTS:%=reports/%.html)
 	@printf '| [Does the simulation match recordings of real clusters?](live.html) | %s of %s sets of trials on real servers agree with the simulation. | [in Markdown](live.md) |\n' \
 		"$$(grep -c '^\*\*.*Compared with.*: agrees' reports/live.md)" "$$(grep -c '^\*\*.*Compared with' reports/live.md)" >> $@
 
+## Draws the README's pictures with Chromium. PICTURES=capacity selects some. REHEARSE=PATH works as for the reports.
+.PHONY: pictures
+pictures: reports/overview.html report-tools
+	@command -v chromium >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=chromium
+	.ci/pictures $(REHEARSE) $(PICTURES)
+
 ## Benchmarks the event kernel against Cimba and SimPy, the cluster model, and the overview.
 bench: bench-overview bench-watch venv-dependencies
 	$(BUILT)/rehearse-bench
@@ -209,7 +215,7 @@ servers:
 
 lint: python-lint workflow-lint lint-dependencies
 	swift format lint --strict --recursive Package.swift Sources Tests
-	shellcheck .ci/run .ci/test Tests/AccountingTests/trial.sh Sources/Domain/Runbook/Scripts/*.sh
+	shellcheck .ci/run .ci/test .ci/pictures Tests/AccountingTests/trial.sh Sources/Domain/Runbook/Scripts/*.sh
 	shellcheck packaging/compile packaging/link
 	shellcheck packaging/tree packaging/remove packaging/packages packaging/test packaging/test-tutorial
 	shellcheck --external-sources Tests/Kubernetes/*.sh Tests/Kubernetes/*/*.sh

@@ -26,7 +26,7 @@ struct CapacityCommand: ParsableCommand {
 
             Sizes memory, CPU, volumes, shards and workers, and shows when each reaches its limit. The workload (keys,
             sizes, reads, writes and growth) comes from MODEL/demand.yaml or --demand. Use --set demand.PATH to change
-            it, such as demand.peak=4x for the busiest hour. For the schema, see `rehearse man models`.
+            it, such as demand.peak=4x for the busiest hour. For the schema, see `rehearse man measuring`.
 
             If a limit is reached within --in, the answer opens with one order and its date. demand.headroom sets its
             margin (default 10%), and demand.leadTime the time for a delivery. With demand.prices, the cheapest option
