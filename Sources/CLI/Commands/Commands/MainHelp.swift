@@ -41,7 +41,7 @@ enum MainHelp {
           rehearse capacity CLUSTER --report capacity.html
           rehearse run CLUSTER delete-master --report failover.html
         Compare the simulation with a live cluster:
-          rehearse compare HOST:PORT CLUSTER --scenario kill-master
+          rehearse compare HOST:PORT
 
         Show every failure, write the fixes, and carry them out:
           rehearse CLUSTER --patch fix

@@ -1,28 +1,46 @@
+import FlightRecorder
 import Kubernetes
 import Recording
 import RedisCluster
 import Runbook
 import SystemModel
+import Wording
 
-/// The commands that inject a scenario's first step into a live cluster, for its owner to run.
-struct FaultCommand {
-    let scenario: Scenario
+/// The commands that inject a scenario's steps into a live cluster, for its owner to run.
+struct FaultCommand: Sendable {
+    private let scenario: Scenario
     /// Used to tell whether the servers are pods.
-    let model: SystemModel
-    let servers: [ObservedServer]
-    let masters: [NodeName]
-    var client = "redis-cli"
+    private let model: SystemModel
+    /// redis-cli with this cluster's connection options.
+    private let client: String
+    /// The servers that have failed so far, in order, each with the first slot that it owned.
+    private var victims: [(id: NodeName, slot: Int?)] = []
 
-    var lines: [String] {
-        guard let step = scenario.timeline.first else { return ["The scenario has no steps; just wait."] }
-        guard let (verb, target) = described(step.action), isOneServer(target) else {
-            return ["Now carry out the first step in the scenario file, and note the time."]
+    init(scenario: Scenario, model: SystemModel, client: String) {
+        self.scenario = scenario
+        self.model = model
+        self.client = client
+    }
+
+    mutating func noteVictim(_ id: NodeName, in state: LiveClusterState) {
+        victims.append((id, state.servers[id]?.view?[id]?.slots.first?.lowerBound))
+    }
+
+    func lines(ofStep index: Int, in state: LiveClusterState) -> [String] {
+        let action = scenario.timeline[index].action
+        let number = scenario.timeline.count > 1 ? "step \(index + 1)" : "the first step"
+        guard let (verb, target) = described(action), isOneServer(target, atStep: index) else {
+            return ["Now carry out \(number) of the scenario in another terminal: \(action.facts.noun)."]
         }
-        guard let victim = victim(target) else {
-            return ["No server matches the target of the scenario's first step."]
+        guard let victim = victim(target, in: state) else {
+            return ["No server matches the target of \(number) of the scenario."]
         }
-        let others = isAnyOfItsRole(target) ? " (or any other server with the same role)" : ""
-        return ["Now \(verb) \(victim.displayName)\(others):", ""] + victim.commands(step.action).map { "    " + $0 }
+        var lines = ["Now \(verb) \(victim.displayName)\(role(of: target, in: state)) in another terminal:", ""]
+        lines += victim.commands(action).map { "    " + $0 }
+        guard pods == nil, action.endsProcess else { return lines }
+        lines += ["", "If it runs in a container, use docker or kubectl instead: its process ID is not the host's."]
+        if let delay = action.duration { lines.append("Start it again after \(Phrase.setting(Double(delay))).") }
+        return lines
     }
 
     private func described(_ action: Action) -> (String, Target)? {
@@ -37,19 +55,27 @@ struct FaultCommand {
     }
 
     /// Whether the target is one identifiable server. Commands are only suggested for such targets.
-    private func isOneServer(_ target: Target) -> Bool {
+    private func isOneServer(_ target: Target, atStep index: Int) -> Bool {
         switch target {
         case .process, .pod: true
         // A pod on the host network shares its address with other pods, so the address does not identify it.
         case .masters(count: 1), .replicas(count: 1): !(pods?.usesHostNetwork ?? false)
-        case .masters, .replicas, .shard, .replicasOf, .sameAs, .successorOf, .node, .workerOf, .all, .union: false
+        case .sameAs(let step), .successorOf(let step):
+            step < index && !(pods?.usesHostNetwork ?? false)
+                && scenario.timeline[...step].allSatisfy { earlier in
+                    described(earlier.action).map { earlier.action.kind != .order && isOneServer($1, atStep: step) }
+                        ?? false
+                }
+        case .masters, .replicas, .shard, .replicasOf, .node, .workerOf, .all, .union: false
         }
     }
 
-    private func isAnyOfItsRole(_ target: Target) -> Bool {
+    private func role(of target: Target, in state: LiveClusterState) -> String {
         switch target {
-        case .masters, .replicas: true
-        default: false
+        case .masters where state.shards.contains { $0.replicasInSync > 0 }: " (or any master with a replica)"
+        case .masters: " (a master; none has a replica that could take over)"
+        case .replicas: " (or any replica)"
+        default: ""
         }
     }
 
@@ -57,32 +83,34 @@ struct FaultCommand {
         if case .kubernetes(let pods) = model.deployment { pods } else { nil }
     }
 
-    private func victim(_ target: Target) -> (any FaultVictim)? {
-        guard let pods else { return server(target).map { ProcessVictim(address: $0.address, client: client) } }
-        let port = servers.first?.address.port ?? model.conf.port
-        switch target {
-        case .pod(let name): return PodVictim(identity: .name(name), port: port, deployment: pods, cli: RedisCLI(model))
-        case .process(let number):
-            return PodVictim(
-                identity: .name(pods.roster.name(of: number)), port: port, deployment: pods, cli: RedisCLI(model))
-        default:
-            return server(target).map {
-                PodVictim(
-                    identity: .address($0.address.ip), port: $0.address.port, deployment: pods, cli: RedisCLI(model))
+    private func victim(_ target: Target, in state: LiveClusterState) -> (any FaultVictim)? {
+        let address = server(target, in: state).flatMap { state.servers[$0]?.found?.address }
+        guard let pods else { return address.map { ProcessVictim(address: $0, client: client) } }
+        let identity: PodVictim.Identity? =
+            switch target {
+            case .pod(let name): .name(name)
+            case .process(let number): .name(pods.roster.name(of: number))
+            default: address.map { .address($0.ip) }
             }
-        }
+        let port = address?.port ?? model.conf.port
+        return identity.map { PodVictim(identity: $0, port: port, deployment: pods, cli: RedisCLI(model)) }
     }
 
     /// The server that the target selects, or one that it may select.
-    private func server(_ target: Target) -> ObservedServer? {
-        let owners = masters.compactMap { name in servers.first { $0.id == name } }
-        let others = servers.filter { !masters.contains($0.id) }
+    private func server(_ target: Target, in state: LiveClusterState) -> NodeName? {
+        let masters = state.shards.map(\.master)
+        let replicas = state.members.filter { $0.flags.has(.replica) && state.servers[$0.id]?.answers == true }
+            .map(\.id).sorted()
         switch target {
-        case .masters: return owners.first
-        case .replicas: return others.first
-        case .process(let number):
-            let all = owners + others
-            return all.indices.contains(number) ? all[number] : nil
+        case .masters:
+            let running = state.shards.filter { state.servers[$0.master]?.answers == true }
+            return (running.first { $0.replicasInSync > 0 } ?? running.first)?.master
+        case .replicas: return replicas.first
+        case .process(let number): return (masters + replicas).dropFirst(number).first
+        case .sameAs(let step): return victims.dropFirst(step).first?.id
+        case .successorOf(let step):
+            guard let slot = victims.dropFirst(step).first?.slot else { return nil }
+            return state.shards.first { shard in shard.slots.contains { $0.contains(slot) } }?.master
         default: return nil
         }
     }

@@ -1,0 +1,143 @@
+import FlightRecorder
+import Recording
+import RedisCluster
+import Replay
+import SystemModel
+import Wording
+
+/// The lines that `compare` prints while it records: the commands that inject the faults, each fault and stage as it
+/// is observed, and the reason for the end. It is a value without I/O.
+struct CompareProgress: Sendable {
+    private let scenario: Scenario
+    private let text: ForecastText
+    private let width: Int
+    private var command: FaultCommand
+    private var comparison: LiveComparison
+    private var state = LiveClusterState()
+    private var tracker: RecoveryTracker
+    private var phase = RecoveryTracker.Phase.beforeFault
+    private var explainedPhases: [RecoveryTracker.Phase] = []
+    /// The earliest possible times of the faults that were printed, by server number.
+    private var printedFaults: [Int: Set<Int64>] = [:]
+    /// The index of the first step whose command was not printed yet.
+    private var nextStep = 0
+    /// False once a stage has followed faults that are not those of the scenario.
+    private(set) var isPlanned = true
+
+    /// - Parameters:
+    ///   - interval: the polling interval, ns.
+    ///   - nodeTimeout: the servers' own, ms.
+    ///   - client: redis-cli with this cluster's connection options.
+    init(
+        _ scenario: Scenario, model: SystemModel, forecast: LiveForecast, interval: Int64, nodeTimeout: Int64,
+        client: String, width: Int
+    ) {
+        self.scenario = scenario
+        self.width = width
+        text = ForecastText(forecast)
+        command = FaultCommand(scenario: scenario, model: model, client: client)
+        comparison = LiveComparison(header: Recording.Header(startedAt: 0, interval: interval / 1000), base: model)
+        let podReturn = model.kubernetes == nil ? nil : forecast[.cleared].quantile(0.95) ?? 0
+        let plan = RecoveryTracker.Plan(forecast.scenario, victimCounts: forecast.victimCounts, podReturn: podReturn)
+        tracker = RecoveryTracker(plan, nodeTimeout: nodeTimeout * 1_000_000)
+    }
+
+    var isFinished: Bool { phase == .recovered || phase == .notRecovered }
+    var hasSeenFault: Bool { phase != .beforeFault }
+
+    /// The forecast and the first command, given the servers' first replies.
+    mutating func begin(with entries: [Recording.Entry], recordingTo path: String) -> [String] {
+        let early = advance(with: entries, to: 0, prompts: false)
+        var lines = Phrase.wrapped("\(scenario.name): \(scenario.question)", width: width) + [""]
+        lines += text.table(width: width) + [""]
+        lines +=
+            scenario.timeline.isEmpty
+            ? ["The scenario has no steps; just wait.", ""] : prompts(until: scenario.timeline[0].at)
+        if nextStep < scenario.timeline.count {
+            lines.append("The scenario has \(scenario.timeline.count) steps. Each is shown when it is due.")
+        }
+        return lines + ["Recording to \(path) until the cluster has recovered. Press Ctrl-C to stop sooner."] + early
+    }
+
+    /// - Parameter now: ns after `begin`.
+    mutating func advance(with entries: [Recording.Entry], to now: Int64, prompts isPrompting: Bool = true) -> [String]
+    {
+        for entry in entries { state.add(entry) }
+        let stages = comparison.take(entries)
+        var lines = newFaults()
+        // Several servers may be hit one by one, so the faults are judged only once they have an effect.
+        if !stages.isEmpty, isPlanned, !text.forecast.covers(comparison.steps, hitting: comparison.victims) {
+            isPlanned = false
+            lines += say("This is not the fault of \(scenario.name). The result will have a forecast for it.")
+        }
+        // A manual failover is only seen once it is done, so its duration is unknown.
+        let isComparable = isPlanned && comparison.steps.first?.action.kind != .order
+        lines += stages.map { text.line(for: $0, isComparable: isComparable) }
+        guard !isFinished else { return lines }
+        let previous = phase
+        phase = tracker.phase(at: now, of: state, faults: comparison.steps.map(\.action), isPlanned: isPlanned)
+        if previous == .beforeFault, hasSeenFault, comparison.steps.isEmpty {
+            lines += say("The cluster shows trouble, although no server has stopped.")
+        }
+        if isPrompting, isPlanned, !isFinished, let faultTime = tracker.faultTime {
+            lines += prompts(until: now - faultTime)
+        }
+        if !explainedPhases.contains(phase), let sentence = explanation(now: now) {
+            explainedPhases.append(phase)
+            lines += say(sentence)
+        }
+        return lines
+    }
+
+    private func say(_ sentence: String) -> [String] { Phrase.wrapped(sentence, width: width) }
+
+    private mutating func newFaults() -> [String] {
+        guard let origin = comparison.steps.first?.middle else { return [] }
+        var lines: [String] = []
+        for step in comparison.steps {
+            guard let server = step.targets.first,
+                printedFaults[server, default: []].insert(step.interval.after).inserted
+            else { continue }
+            let name = comparison.names[server]
+            if step.action.kind != .order { command.noteVictim(name, in: state) }
+            let event: String =
+                switch step.action {
+                case .kill: "has stopped"
+                case .freeze: "does not answer"
+                default: "was \(step.action.displayName)"
+                }
+            lines.append("\(ForecastText.time((step.middle - origin) * 1000))  \(state.name(of: name)) \(event)")
+        }
+        return lines
+    }
+
+    /// The commands of the steps that have become due, by `time` after the first fault.
+    private mutating func prompts(until time: Int64) -> [String] {
+        var lines: [String] = []
+        while nextStep < scenario.timeline.count, scenario.timeline[nextStep].at <= time {
+            lines += command.lines(ofStep: nextStep, in: state) + [""]
+            nextStep += 1
+        }
+        return lines
+    }
+
+    private func explanation(now: Int64) -> String? {
+        let horizon = Phrase.setting(Double(text.forecast.scenario.horizon))
+        switch phase {
+        case .beforeFault, .settling: return nil
+        case .disturbed:
+            let expected = (text.forecast.downtime.quantile(0.95) ?? 0) + 15_000_000_000
+            guard let faultTime = tracker.faultTime, now - faultTime > expected else { return nil }
+            return "The cluster has not recovered yet. The recording ends \(horizon) after the fault at the latest."
+        case .awaitingFault: return "The cluster works. Waiting for the rest of the scenario."
+        case .awaitingReturn: return "The cluster works. Waiting for the missing server to come back."
+        case .recovered: return "The cluster has recovered, so the recording ends.\(stillAway)"
+        case .notRecovered: return "The cluster has not recovered within \(horizon), so the recording ends.\(stillAway)"
+        }
+    }
+
+    private var stillAway: String {
+        let names = state.servers.filter { !$0.value.answers }.keys.map(state.name).sorted()
+        return names.isEmpty ? "" : " Remember to bring back \(Phrase.list(names))."
+    }
+}

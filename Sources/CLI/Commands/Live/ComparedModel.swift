@@ -1,0 +1,132 @@
+import Answers
+import ArgumentParser
+import InputFields
+import LiveCluster
+import LiveModel
+import ModelFile
+import Recording
+import RedisClient
+import RedisCluster
+import Replay
+import Reports
+import Requests
+import Results
+import SavedText
+import Scenarios
+import SystemModel
+import Wording
+
+/// The model that `compare` uses: the user's own, completed with the servers' settings, or else an imported one.
+struct ComparedModel {
+    let input: ClusterInput
+    let loaded: LoadedModel
+    /// The settings, as KEY=VALUE, that the model only assumed and the servers have replaced.
+    private var replaced: [String] = []
+    /// Nil for an imported model, which can't differ from the cluster.
+    private(set) var survey: DriftSurvey?
+    /// The differences from the cluster; nil if there is no survey.
+    private(set) var check: ModelCheck?
+
+    /// Imports a model into memory. No keys are sampled, and nothing is written.
+    init(importing node: ServerAddress, _ connection: ConnectionOptions, overrides: [String], demand: String?) throws {
+        var brief = ImportOptions()
+        brief.watch = .seconds(1)
+        brief.probes = 20
+        brief.sample = 0
+        let model = try AsynchronousWork.run { [brief] in
+            try await LiveModel.read([node], as: "cluster", options: brief, connection: connection)
+        }
+        if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }
+        for remark in model.remarks { Console.error("note: \(remark)") }
+        var files = InputFiles()
+        let paths = model.files.map { "\(node)/\($0.name)" }
+        for (path, file) in zip(paths, model.files) {
+            files.generated[path] = GeneratedText(
+                SourceFile(path: path, text: file.text), title: "\(node)", editedFile: path)
+        }
+        input = try ClusterInput(paths, overrides: overrides, demand: demand, files: files, host: Terminal())
+        loaded = try input.loadForSimulation()
+    }
+
+    /// - Parameters:
+    ///   - replies: the first replies of the servers.
+    ///   - keepsAssumptions: whether an assumption that is wrong counts as a difference, as it must for a gate.
+    init(_ written: ClusterInput, _ asWritten: LoadedModel, replies: Recording, keepsAssumptions: Bool) throws {
+        var input = written
+        var survey = DriftSurvey(written, model: asWritten.model)
+        try survey.add(replies)
+        if !keepsAssumptions {
+            let check = survey.check
+            replaced = check.suggested.filter { asWritten.onlyAssumes(String($0.prefix { $0 != "=" })) }
+            // An assumption that the servers confirm needs no warning either.
+            let values = [
+                ("engine", asWritten.model.engine.rawValue),
+                ("cluster-node-timeout", "\(asWritten.model.conf.nodeTimeout)"),
+            ]
+            let confirmed = values.filter { name, _ in
+                asWritten.onlyAssumes(name) && !check.unknown.contains(name)
+                    && !check.differences.contains { $0.setting == name }
+            }
+            input.observed = replaced + confirmed.map { "\($0)=\($1)" }
+            if (try? input.read()) == nil { (input.observed, replaced) = ([], []) }
+        }
+        self.input = input
+        loaded = try input.loadForSimulation()
+        survey = DriftSurvey(input, model: loaded.model)
+        self.survey = survey
+        try survey.add(replies)
+        self.check = survey.check
+    }
+
+    /// The model and the scenario with all of the cluster's settings, as the replay will have them. Nil if they are
+    /// the same, or if the scenario does not suit that model.
+    func withClusterSettings(_ scenario: Scenario) -> (model: SystemModel, scenario: Scenario)? {
+        guard let settings = check?.suggested, !settings.isEmpty else { return nil }
+        var corrected = input
+        corrected.observed += settings
+        guard let loaded = try? corrected.read(),
+            let scenario = try? loaded.scenario(named: scenario.name, overrides: input.overrides)
+        else { return nil }
+        return (loaded.model, scenario)
+    }
+
+    /// Says where the model comes from, and how it differs from the cluster.
+    func lines(width: Int) -> [String] {
+        guard let check else {
+            let model = loaded.model
+            let cluster = loaded.understood.first { $0.subject == "cluster" }?.text ?? model.engine.rawValue
+            let timeout = Phrase.setting(Double(model.conf.nodeTimeout) * 1e6)
+            return ["Imported the cluster: \(cluster), node timeout \(timeout)."]
+        }
+        let sentence =
+            "Read from the servers, in place of the model's assumptions: \(replaced.joined(separator: ", "))."
+        let read = replaced.isEmpty ? [] : Phrase.wrapped(sentence, width: width)
+        return read + ModelCheckText(check).lines(width: width)
+    }
+
+    /// Polls until every server has answered, or for two seconds. Throws if the address or the password is wrong.
+    static func firstReplies(of node: ServerAddress, _ connection: ConnectionOptions) throws -> Recording {
+        let recording = try AsynchronousWork.run {
+            let inbox = EntryInbox()
+            let recorder = try await LiveRecorder.start(
+                seeds: [node], connection: connection, observer: LiveObserver(entries: inbox.add))
+            let entries = await inbox.takeFirstReplies()
+            try await recorder.stop()
+            return Recording(header: Recording.Header(startedAt: 0, interval: 0), entries: entries)
+        }
+        if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }
+        return recording
+    }
+}
+
+extension LoadedModel {
+    /// Whether the files leave a setting of `ModelDrift` open. A complete configuration states its defaults too.
+    fileprivate func onlyAssumes(_ setting: String) -> Bool {
+        switch setting {
+        case "engine": model.kubernetes == nil && assumed.contains { $0.subject == "engine" }
+        case "cluster.masters", "cluster.replicas-per-master":
+            model.kubernetes == nil && !model.evidence.roles.knowsReplicas
+        default: !givenDirectives.contains(setting) && !model.servers[0].configuration.isKnown
+        }
+    }
+}
