@@ -121,7 +121,7 @@ final class ApplicationRun: Sendable {
 extension LabCluster {
     /// A tap in front of the current servers, and the master for each part of its ledger.
     fileprivate func tap() async throws -> (RequestTap, masters: [Int]) {
-        guard let prefix = tapPrefix else { throw LabError.applicationOnTwoHosts }
+        guard let prefix = tapPrefix else { throw LabError.applicationOnSeveralHosts }
         let roles = try await currentRoles()
         let masters = roles.indices.filter { roles[$0].isMaster && roles[$0].ownsSlots }
         // The shard of each slot, or -1 if no master owns it.
