@@ -37,7 +37,7 @@ kubectl patch --local -f $patch --type merge -o yaml \
     --patch '{"spec": {"template": {"spec": {"nodeSelector": {"pool": "none"}}}}}' >edited.yaml
 mv edited.yaml $patch
 begin_fault "apply with a pod that never starts"
-WAIT_SECONDS=30 start_apply --yes --no-forecast
+WAIT_SECONDS=30 start_apply --yes --no-forecast --accept "file:${patch#fix/}"
 finish_apply 1
 check "only one pod was replaced" [ "$(count_replacements)" = 1 ]
 check "the new pod is Pending" [ -n "$(kube get pods --field-selector status.phase=Pending -o name)" ]
