@@ -23,7 +23,7 @@ extension ClusterNode {
     /// `quietUntil`, if a tick at `now` has nothing due after all. If it returns false, the tick's behaviour is
     /// unchanged.
     package mutating func findsNothingDue(at now: Milliseconds) -> Bool {
-        guard !needsFullTick, gossipedPfailCount == 0 else { return false }
+        guard !needsFullTick else { return false }
         let deadlines = table.deadlines.start
         var earliest = Milliseconds.max
         for index in table.deadlines.indices {
@@ -41,7 +41,8 @@ extension ClusterNode {
     ) {
         let isQuiet = now <= quietUntil
         let isFullTick = !isQuiet && needsFullTick
-        if isFullTick || lacksLinks { reconnectPass(now, &bus, &effects) }
+        // The count of PFAIL peers and the handshakes can only have changed if the deadlines are stale.
+        if isFullTick && deadlinesAreStale || lacksLinks { reconnectPass(now, &bus, &effects) }
         ticksUntilRandomPing -= 1
         if ticksUntilRandomPing == 0 {
             ticksUntilRandomPing = 10
@@ -270,8 +271,7 @@ extension ClusterNode {
         let peer = table.peers.start + index
         let flags = peer.pointee.flags
         if flags.has([.myself, .noAddress]) { return .max }
-        // A stale PFAIL count must be refreshed by the next tick, so no tick is quiet while a peer is PFAIL.
-        if flags.has([.handshake, .pfail]) { return 0 }
+        if flags.has(.handshake) { return 0 }
         let timeout = conf.nodeTimeout
         let pingSent = peer.pointee.pingSent
         if pingSent == 0 { return table.pongReceived(PeerIndex(index)) + conf.maxPongAge }
@@ -283,11 +283,14 @@ extension ClusterNode {
         return flags.has(.failing) ? linkDropTime : min(linkDropTime, silentSince + timeout)
     }
 
-    /// The next `quietUntil`. It also sets `needsFullTick` while a peer is PFAIL or in handshake, because only
-    /// `reconnectPass` recounts the former and expires the latter.
+    /// The next `quietUntil`. While a peer is in handshake, every tick checks all peers, because only
+    /// `reconnectPass` expires a handshake.
     private mutating func nextDeadline() -> Milliseconds {
         let earliest = table.earliestDeadline
-        if gossipedPfailCount > 0 || earliest == 0 { needsFullTick = true }
+        if earliest == 0 {
+            needsFullTick = true
+            deadlinesAreStale = true
+        }
         return needsFullTick ? 0 : earliest
     }
 

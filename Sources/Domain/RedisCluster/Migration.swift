@@ -13,31 +13,35 @@ extension ClusterNode {
         return count
     }
 
-    private func isOrphan(_ index: Int) -> Bool {
-        let peer = table.peers[index]
-        return peer.inUse && peer.isMaster && peer.ownsSlots
-            && !peer.flags.has([.fail, .myself, .noAddress, .handshake])
-            && peer.flags.has(.migrateTo) && workingReplicas(of: PeerIndex(index)) == 0
+    /// Whether some master has lost all its replicas, and the most working replicas that any master has.
+    private var replicaCensus: (hasOrphan: Bool, mostReplicas: Int) {
+        let peers = table.peers.start
+        let count = table.peers.count
+        return withUnsafeTemporaryAllocation(of: Int16.self, capacity: count) { working in
+            working.initialize(repeating: 0)
+            for index in 0..<count where peers[index].inUse && peers[index].master != noPeer {
+                if !peers[index].flags.has(.fail) { working[Int(peers[index].master)] += 1 }
+            }
+            var census = (hasOrphan: false, mostReplicas: 0)
+            for index in 0..<count where peers[index].inUse && peers[index].isMaster {
+                let flags = peers[index].flags
+                if flags.has([.fail, .myself, .noAddress, .handshake]) { continue }
+                if working[index] == 0, peers[index].ownsSlots, flags.has(.migrateTo) { census.hasOrphan = true }
+                census.mostReplicas = max(census.mostReplicas, Int(working[index]))
+            }
+            return census
+        }
     }
 
     /// Whether ticks must check for migration: clusterCron's condition for calling the handler.
     private var migrationIsPossible: Bool {
         guard isReplica, conf.allowReplicaMigration, master != noPeer else { return false }
-        guard table.peers.indices.contains(where: { isOrphan($0) }) else { return false }
         let ownMaster = table.peers[Int(master)]
         guard ownMaster.isMaster, !ownMaster.flags.has([.fail, .noAddress, .handshake]) else { return false }
         let ownShardReplicas = workingReplicas(of: master)
-        return ownShardReplicas >= 2 && ownShardReplicas == maxReplicas
-    }
-
-    private var maxReplicas: Int {
-        var mostReplicas = 0
-        for index in table.peers.indices {
-            let peer = table.peers[index]
-            guard peer.inUse, peer.isMaster, !peer.flags.has([.fail, .myself, .noAddress, .handshake]) else { continue }
-            mostReplicas = max(mostReplicas, workingReplicas(of: PeerIndex(index)))
-        }
-        return mostReplicas
+        guard ownShardReplicas >= 2 else { return false }
+        let census = replicaCensus
+        return census.hasOrphan && ownShardReplicas == census.mostReplicas
     }
 
     /// Every replica picks the same `candidate`: the one with the smallest node ID among the shards with the most
@@ -48,7 +52,7 @@ extension ClusterNode {
             mayNeedMigration = migrationIsPossible
         }
         guard mayNeedMigration, stateIsOk, exceedsMigrationBarrier else { return }
-        let mostReplicas = maxReplicas
+        let mostReplicas = replicaCensus.mostReplicas
         var target = noPeer
         var candidate = ClusterNode.myself
         for position in table.order.indices {

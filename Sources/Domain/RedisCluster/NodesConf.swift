@@ -26,13 +26,21 @@ package struct SavedConfig: Sendable {
 extension ClusterNode {
     /// Writes the table into `saved`, whose storage is reused.
     package mutating func save(into saved: inout SavedConfig, _ bus: inout ClusterBus) {
-        saved.lines.removeAll(keepingCapacity: true)
         saved.lines.reserveCapacity(table.count)
+        var length = 0
         for position in table.order.indices {
             let index = table.order[position]
             if table.peers[Int(index)].flags.has(.handshake) { continue }
-            saved.lines.append(bus.savedLines.number(of: savedLine(index)))
+            let line = savedLine(index)
+            if length == saved.lines.count {
+                saved.lines.append(bus.savedLines.number(of: line))
+            } else if !bus.savedLines.has(line, as: saved.lines[length]) {
+                // Most lines are the same as in the last save.
+                saved.lines[length] = bus.savedLines.number(of: line)
+            }
+            length += 1
         }
+        if length < saved.lines.count { saved.lines.removeLast(saved.lines.count - length) }
         saved.currentEpoch = currentEpoch
         saved.lastVoteEpoch = lastVoteEpoch
     }

@@ -31,6 +31,12 @@ struct NodesConfLines: ~Copyable, Sendable {
 
     subscript(_ number: Int32) -> NodesConfLine { lines[Int(number)] }
 
+    /// Whether this line is stored under that number, which may be from before `removeAll`.
+    @inline(__always)
+    func has(_ line: NodesConfLine, as number: Int32) -> Bool {
+        Int(number) < lines.count && lines[Int(number)] == line
+    }
+
     /// The number of an equal line that is already stored, or else of this line after storing it.
     mutating func number(of line: NodesConfLine) -> Int32 {
         let contact = Int(line.contact.number)

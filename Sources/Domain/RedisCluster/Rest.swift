@@ -13,8 +13,11 @@ extension ClusterNode {
     package static let longestPong: Milliseconds = 200
 
     /// Whether this node has a working link to another, and a ping from that node would tell it nothing new.
-    package mutating func isCurrent(about other: borrowing ClusterNode, at address: Address, now: Milliseconds) -> Bool
-    {
+    ///
+    /// - Parameter despiteReports: old failure reports about the other node don't count, because they expire anyway.
+    package mutating func isCurrent(
+        about other: borrowing ClusterNode, at address: Address, now: Milliseconds, despiteReports: Bool = false
+    ) -> Bool {
         let index = table.index(of: other.id)
         guard index != noPeer, currentEpoch == other.currentEpoch else { return false }
         let known = table.peers[Int(index)]
@@ -25,7 +28,7 @@ extension ClusterNode {
             !known.flags.has([.failing, .handshake, .meet, .noAddress])
         else { return false }
         let isPongOverdue = known.pingSent != 0 && now - known.pingSent > Self.longestPong
-        guard !isPongOverdue, reportCount(index, now) == 0 else { return false }
+        guard !isPongOverdue, despiteReports || reportCount(index, now) == 0 else { return false }
         guard actual.isReplica else {
             // One of two masters with the same epoch takes a new one when it hears from the other.
             return known.configEpoch == actual.configEpoch
