@@ -48,7 +48,7 @@ struct CompareTests {
                     "pkill -STOP --ns $p '(redis|valkey)-server'; sleep 5; pkill -CONT --ns $p",
                 ]
             ),
-            ("kill: {shard: any}", ["Now carry out the first step in the scenario file"]),
+            ("kill: {shard: any}", ["Now carry out the first step of the scenario"]),
         ])
     func pods(step: String, commands: [String]) throws {
         let result = try compare(Tool.twoNodes, step: step, then: "kill -9 $TOOL; cat shown")
@@ -84,6 +84,47 @@ struct CompareTests {
             eval "compare $(grep -m 1 -e '^ *--set' shown)"
             """)
         #expect(result.output == "3 drift: passed\n2 drift: FAILED\n3 drift: passed\n", "\(result.errors)")
+    }
+
+    /// Shell lines that give the server all slots, and define `start`, which returns once `compare` is recording.
+    private static let oneShard = """
+        redis-cli -h $HOST CLUSTER ADDSLOTSRANGE 0 16383 >/dev/null
+        redis-cli -h $HOST CONFIG SET cluster-node-timeout 1234 >/dev/null
+        until redis-cli -h $HOST CLUSTER INFO | grep -q cluster_state:ok; do sleep 0.05; done
+        mkdir work; cd work
+        start() {
+            : >../shown
+            "$REHEARSE" compare $HOST "$@" >../shown 2>../errors & TOOL=$!
+            until grep -q 'Press Ctrl-C' ../shown; do kill -0 $TOOL || { cat ../errors; exit 9; }; sleep 0.05; done
+        }
+        """
+
+    @Test("Without a model, it imports one, writes only the recording, and does not overwrite that")
+    func withoutModel() throws {
+        let result = try SingleServer.shell(
+            """
+            \(Self.oneShard)
+            start; kill -INT $TOOL; wait $TOOL; echo "ended $? with $(ls -A)"; cat ../shown
+            "$REHEARSE" compare $HOST 2>&1; echo "again $?"
+            """)
+        let parts = [
+            "ended 3 with compare.jsonl\n", "node timeout 1.234 s", "Now kill 127.", "none has a replica",
+            "--force replaces it", "again 74",
+        ]
+        for part in parts { #expect(result.output.contains(part), "\(result.output) \(result.errors)") }
+    }
+
+    @Test("The servers' settings replace assumed ones, except for a gate")
+    func assumptions() throws {
+        let result = try SingleServer.shell(
+            """
+            \(Self.oneShard)
+            redis-cli -h $HOST CLUSTER NODES >nodes.txt
+            start nodes.txt kill-master; kill -INT $TOOL; wait $TOOL; cat ../shown ../errors
+            start nodes.txt --force --fail-on drift; kill -INT $TOOL; wait $TOOL; echo "gate $?"
+            """)
+        #expect(result.output.contains("cluster-node-timeout=1234") && result.output.hasSuffix("gate 2\n"), "\(result)")
+        #expect(!result.output.contains("differs") && !result.output.contains("assumed to be 15000"), "\(result)")
     }
 
     @Test("A node that doesn't answer is reported before the forecast")

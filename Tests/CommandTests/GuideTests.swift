@@ -67,7 +67,6 @@ struct GuideTests {
           [ $(ask_all role | grep -cx connected) = 3 ] && [ $(ask_all cluster nodes | grep -c 'slave ') = 18 ] &&
             ! ask_all cluster nodes | grep -qE 'fail|slave -'
         }
-        has_failed_over() { [ $(ask_all role | grep -cx master) = 3 ]; }
         # fault RECORDING kills a master other than the seed after the recording has begun, and sets VICTIM.
         fault() {
           await test -s $1
@@ -75,13 +74,13 @@ struct GuideTests {
           for VICTIM in 2 3 4 5 6; do redis-cli -h $NET.$VICTIM role | grep -qx master && break; done
           kill -9 $(cat server-$VICTIM/pid)
         }
-        # Runs `compare` through a failover, ends it as Ctrl-C does, and restores the cluster's health.
+        # Runs `compare` through a failover until it ends by itself, and restores the cluster's health.
         compare() {
-          "$REHEARSE" compare "$@" &
+          rm -f compare.jsonl
+          timeout -s KILL 180 "$REHEARSE" compare "$@" &
           local comparing=$!
           fault compare.jsonl
-          sleep 1; await has_failed_over
-          sleep 1; kill -INT $comparing; wait $comparing
+          wait $comparing
           local status=$?
           start $VICTIM; await is_healthy
           return $status
