@@ -78,6 +78,8 @@ package final class ClusterSimulation {
     /// If false, the bus never sleeps and each run has its own warm-up. That is slower, and a test shows that the
     /// outcomes have the same distribution.
     package var skipsIdleGossip = true
+    /// Whether the bus also sleeps through short pauses; see `ShortRests.swift`.
+    var takesShortRests: Bool
 
     // Network, Storage, Faults, Pods
     var network: Network
@@ -116,6 +118,7 @@ package final class ClusterSimulation {
         count = model.shape.nodes
         initialTraits = (0..<count).map { ServerTraits(of: $0, in: model) }
         traits = initialTraits
+        takesShortRests = count >= BusSleep.minServersForShortRests
         longestNodeTimeout = model.longestNodeTimeout
         underLoad = model.environment.load > 0
         shardLoads = (0..<max(1, shape.masters)).map(model.load(ofShard:))
@@ -244,11 +247,12 @@ package final class ClusterSimulation {
 
     @inline(never)
     private func dispatchRare(_ event: Event) {
-        if event.isChange { noteChange() }
+        if wakesBus(event) { noteChange() }
         switch event {
         case .arrive, .wake, .warmUpEnds: break
         case .remoteCall: catchUpRetries()
         case .restCheck: checkForRest()
+        case .timeoutNears: if sleep.endsAt == now { noteChange() }
         case .connectDone(let connection, let generation, let succeeded):
             connectDone(connection, generation, succeeded: succeeded)
         case .closed(let connection, let generation, let atAcceptor):

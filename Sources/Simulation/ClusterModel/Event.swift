@@ -56,6 +56,8 @@ enum Event: BitwiseCopyable {
     case handOver(Int16, generation: UInt32)
     /// The bus may fall asleep; see `BusSleep`.
     case restCheck
+    /// A server will soon suspect a peer that is away, so a sleeping bus wakes.
+    case timeoutNears
     /// A bus that has slept through the warm-up wakes.
     case warmUpEnds
     /// A call from outside the simulation arrives; see `RemoteControl`.

@@ -11,6 +11,8 @@ import SystemModel
 struct BusSleep {
     /// When it fell asleep; nil while it is awake.
     fileprivate(set) var since: Int64?
+    /// When it wakes at the latest.
+    fileprivate(set) var endsAt = ClusterSimulation.never
     /// The last time that something happened which a server could notice.
     fileprivate var lastChange: Int64 = 0
     /// A `restCheck` event is pending.
@@ -25,7 +27,7 @@ struct BusSleep {
 
     var isAsleep: Bool { since != nil }
 
-    /// How long nothing must have changed, and the interval between checks; ns.
+    /// How long nothing must have changed, and the longest interval between checks; ns.
     fileprivate static let quietTime: Int64 = 2_000_000_000
     fileprivate static let checkInterval: Int64 = 1_000_000_000
 }
@@ -34,6 +36,8 @@ extension ClusterSimulation {
     /// Whether the model allows the bus to sleep at all. Servers must be fast enough that pings never time out by
     /// themselves, every serverCron must run clusterCron, and the AOF must not need a flush in every serverCron.
     var canSleep: Bool { costs.isPrompt && cronPeriods.cluster == 1 && !storage.appendsSlowly }
+
+    private var quietTime: Int64 { takesShortRests ? BusSleep.shortQuietTime : BusSleep.quietTime }
 
     /// Call before anything that a server could notice: it wakes the bus, and keeps it awake for a while.
     @inline(__always)
@@ -52,7 +56,7 @@ extension ClusterSimulation {
     /// ages are realistic at each fault.
     func beginRestChecks() {
         let lastStep = scenario?.timeline.last?.at ?? 0
-        if canSleep { scheduleRestCheck(at: faultTime + lastStep + BusSleep.quietTime) }
+        if canSleep { scheduleRestCheck(at: faultTime + lastStep + quietTime) }
     }
 
     private func scheduleRestCheck(at time: Int64) {
@@ -65,32 +69,42 @@ extension ClusterSimulation {
     /// later.
     func checkForRest() {
         sleep.isCheckScheduled = false
-        let quietAt = sleep.lastChange + BusSleep.quietTime
+        let quietAt = sleep.lastChange + quietTime
         guard now >= quietAt else { return scheduleRestCheck(at: quietAt) }
-        guard isBusAtRest || isInStalemate(quietTime: now - sleep.lastChange) else {
-            return scheduleRestCheck(at: now + BusSleep.checkInterval)
+        let sinceChange = now - sleep.lastChange
+        guard let end = endOfRest ?? (isInStalemate(quietTime: sinceChange) ? Self.never : nil) else {
+            return scheduleRestCheck(at: now + min(sinceChange, BusSleep.checkInterval))
         }
+        sleep.endsAt = end
+        if end < Self.never { events.schedule(.timeoutNears, at: end) }
         if skipsIdleGossip { fallAsleep(asOf: now) } else { pretendToSleep() }
     }
 
-    /// No server has anything to learn or to decide. Reading it catches up on the servers' quiet ticks.
-    var isBusAtRest: Bool {
-        guard network.isFaultFree else { return false }
+    /// Until when no server has anything to learn or to decide, unless something happens; nil if one has now. Reading
+    /// it catches up on the servers' quiet ticks.
+    var endOfRest: Int64? {
+        guard network.isFaultFree else { return nil }
         var runningCount = 0
         for p in 0..<count where processes[p].state == .running {
             passQuietTicks(p, until: now)
-            guard nodes[p].isAtRest, isIdle(p) else { return false }
+            guard nodes[p].isAtRest, isIdle(p) else { return nil }
             runningCount += 1
         }
         let wallTime = wall(now)
+        var end = Self.never
         for p in 0..<count where processes[p].state == .running {
-            // The node table must list only running servers, and failed ones that own no slots.
-            guard nodes[p].table.count == runningCount + nodes[p].failedPeersWithoutSlots else { return false }
+            // Running servers, and failed ones that own no slots, set no limit.
+            if nodes[p].table.count != runningCount + nodes[p].failedPeersWithoutSlots {
+                guard takesShortRests, let endOfWait = endOfWait(of: p) else { return nil }
+                end = min(end, endOfWait)
+            }
             for q in 0..<count where q != p && processes[q].state == .running {
-                guard nodes[p].isCurrent(about: nodes[q], at: network.addresses[q], now: wallTime) else { return false }
+                let isCurrent = nodes[p].isCurrent(
+                    about: nodes[q], at: network.addresses[q], now: wallTime, despiteReports: takesShortRests)
+                guard isCurrent else { return nil }
             }
         }
-        return !awaitsMigration
+        return awaitsMigration ? nil : end
     }
 
     /// Whether a server has no pending work, shutdown or long wait. Work that waits for an RDB to load does not count.
@@ -112,12 +126,16 @@ extension ClusterSimulation {
 
     @inline(never)
     private func wakeBus() {
-        defer { scheduleRestCheck(at: now + BusSleep.quietTime) }
+        defer { scheduleRestCheck(at: now + quietTime) }
         sleep.wouldSleep = false
+        sleep.endsAt = Self.never
         guard let since = sleep.since else { return }
         sleep.since = nil
         unparkServers()
-        let sleptSeconds = (now - since + 500_000_000) / 1_000_000_000
+        // Short rests would mostly be rounded down, and the pongs would age.
+        let sleptSeconds =
+            takesShortRests
+            ? clock.second(at: now) - clock.second(at: since) : (now - since + 500_000_000) / 1_000_000_000
         let sleptMilliseconds = sleptSeconds * 1000
         for p in 0..<count where processes[p].state == .running {
             nodes[p].resume(after: sleptMilliseconds, at: wall(now)) { node in
@@ -134,7 +152,9 @@ extension Event {
     /// Whether the event always wakes the bus. The handlers of the others call `noteChange` if they change something.
     var isChange: Bool {
         switch self {
-        case .arrive, .wake, .connectDone, .closed, .acknowledged, .retransmit, .lossyStream, .restCheck: false
+        case .arrive, .wake, .connectDone, .closed, .acknowledged, .retransmit, .lossyStream, .restCheck,
+            .timeoutNears:
+            false
         case .kubernetes(_, let step, _):
             switch step {
             case .probed, .ready, .bind, .reconcile, .upgrade, .drained, .objectRemoved, .unknown, .taint, .operate,

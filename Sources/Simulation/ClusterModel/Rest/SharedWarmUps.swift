@@ -147,7 +147,7 @@ extension ClusterSimulation {
         let matchesIdleCluster = (0..<count).allSatisfy { p in
             processes[p].state == .running && traits[p].conf.pings(like: model.conf) && traits[p].engine == model.engine
         }
-        guard matchesIdleCluster, isBusAtRest else { return }
+        guard matchesIdleCluster, endOfRest == Self.never else { return }
         guard skipsIdleGossip else { return pretendToSleep() }
         guard let state = warmUps.state(ofRun: outcome.runNumber, model, seed: seed, shouldStop: shouldStop) else {
             isAbandoned = true
