@@ -1,5 +1,6 @@
 import Assessment
 import ClusterModel
+import Randomness
 import Statistics
 import SystemModel
 import Testing
@@ -24,12 +25,21 @@ struct ClientRetryTests {
 
     private func preset(_ name: String) throws -> ClientBehaviour { try #require(ClientBehaviour.preset(named: name)) }
 
-    /// The median time until the client's writes succeed again, in seconds.
-    private func recovery(of client: ClientBehaviour, after action: Action) throws -> Double {
+    private func row(of client: ClientBehaviour, after action: Action) throws -> ClientStudy.Row {
         let model = try Models.load("six-processes")
         let event = ClientEvent(StandardFaults(model).scenario("test", action, horizon: 90 * Self.second))
-        let study = ClientStudy(model, event, clients: [client], Effort(runCount: 5, seed: 1, threads: 2))
-        return study.rows[0].back.p50.value / 1e9
+        return ClientStudy(model, event, clients: [client], Effort(runCount: 5, seed: 1, threads: 2)).rows[0]
+    }
+
+    /// The median time until the client's writes succeed again, in seconds.
+    private func recovery(of client: ClientBehaviour, after action: Action) throws -> Double {
+        try row(of: client, after: action).back.p50.value / 1e9
+    }
+
+    /// The median of the longest gap between writes during a grey fault of 20 s, in seconds.
+    private func longestGap(of name: String, in drop: PacketDrop) throws -> Double {
+        let action = Action.dropPackets(.process(0), drop, duration: 20 * Self.second)
+        return try row(of: preset(name), after: action).busy.longest.p50.value / 1e9
     }
 
     /// Calls `sample` every 50 ms from just before the fault.
@@ -68,19 +78,34 @@ struct ClientRetryTests {
         #expect((3...3.5).contains(try recovery(of: client, after: cut(seconds: 2.5))))
     }
 
+    @Test("Each client loses its own packets")
+    func greyFaults() throws {
+        #expect((0.2...1.5).contains(try longestGap(of: "lettuce", in: PacketDrop(loss: 0.05))))
+        #expect((26...30).contains(try longestGap(of: "lettuce", in: PacketDrop(only: .data))))
+        #expect((20...23).contains(try longestGap(of: "redis-py-advised", in: PacketDrop(only: .data))))
+        // The link is up from 2 to 3 s, but an open connection retries at 1.7 and 3.3 s.
+        let flapping = PacketDrop.Flapping(down: 2 * Self.second, up: Self.second)
+        #expect(try longestGap(of: "lettuce", in: PacketDrop(flapping: flapping)) > 6)
+    }
+
     @Test("Timeouts end the retries")
     func timeouts() throws {
+        var rng = RandomStream(seed: 1, runNumber: 0, purpose: .client, entity: 0)
         var delays: [Int64?] = []
         var stalls: [RequestStall?] = []
         try observe(cut(seconds: 4.5)) { time, world in
             guard time > 0, delays.isEmpty else { return }
             delays = [1, 3].map {
-                world.connectDelay(to: world.address(of: 0), at: time, timeout: 2 * Self.second, connects: $0)
+                world.handshakeDelay(with: world.address(of: 0), at: time, timeout: 2 * Self.second, connects: $0, &rng)
             }
-            stalls = [nil, 5 * Self.second].map { world.stall(ofRequestTo: 0, sentAt: time, userTimeout: $0) }
+            stalls = [nil, 5 * Self.second].map { userTimeout in
+                var socket = ClientSocket(to: 0, userTimeout: userTimeout, world)
+                return socket.send(at: time, world, &rng)
+            }
         }
         #expect(delays.map { $0.map { $0 / Self.second } } == [nil, 5])
-        #expect(stalls.map { $0.map { $0.end / Self.second } } == [6, 5])
+        let ends = stalls.map { Double($0?.end ?? 0) / 1e9 }
+        #expect((6.5...7.1).contains(ends[0]) && (5...5.1).contains(ends[1]))
         #expect(stalls.map { $0?.closesConnection } == [false, true])
     }
 

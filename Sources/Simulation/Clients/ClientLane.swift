@@ -29,8 +29,8 @@ extension SimulatedClient {
         case listening, queued
         /// It waits for a connect that is going to fail.
         case connecting
-        /// It waits for a repeated SYN that is going to get through.
-        case repeatingSyn
+        /// It waits for a handshake that lost packets delay, but that is going to succeed.
+        case handshaking
         /// Its commands succeed at once, so they are skipped until the cluster or the topology changes.
         case resting
     }

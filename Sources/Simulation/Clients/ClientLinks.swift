@@ -27,12 +27,14 @@ final class ClientLinks {
         var nextAttemptAt: Int64
         /// The start of the current `Refresh.afterLoss` interval.
         var intervalStart: Int64
-        /// `nextAttemptAt` is the time of a repeated SYN, which continues the last attempt.
+        /// The last attempt has lost packets, and completes its handshake at `nextAttemptAt`.
         var isConnecting = false
     }
 
     private let behaviour: ClientBehaviour
     private var links: [Link] = []
+    /// The state of TCP on the connections that have met a network fault.
+    private var sockets: [Address: ClientSocket] = [:]
     private var lostServers: [LostServer] = []
     /// A lost connection or a reconnect attempt has triggered a topology refresh.
     private var needsRefresh = false
@@ -57,6 +59,11 @@ final class ClientLinks {
     func open(_ address: Address, _ process: Int, _ world: ClusterSimulation) {
         lostServers.removeAll { $0.address == address }
         links.removeAll { $0.address == address }
+        addLink(address, process, world)
+    }
+
+    private func addLink(_ address: Address, _ process: Int, _ world: ClusterSimulation) {
+        if !sockets.isEmpty { sockets[address] = nil }
         links.append(Link(address: address, process: process, life: world.life(of: process)))
     }
 
@@ -77,11 +84,7 @@ final class ClientLinks {
     /// A connection that turns out to be closed is removed, and any reconnect is scheduled.
     func currentLink(to address: Address, _ world: ClusterSimulation, at time: Int64) -> Link? {
         guard let index = links.firstIndex(where: { $0.address == address }) else { return nil }
-        if let stall = links[index].stall, stall.end <= time {
-            // Another partition may have begun since the end was computed.
-            let current = self.stall(on: links[index], since: stall.sentAt, world)
-            links[index].stall = current.flatMap { $0.end > time || $0.closesConnection ? $0 : nil }
-        }
+        if let stall = links[index].stall, stall.end <= time, !stall.closesConnection { links[index].stall = nil }
         let link = links[index]
         // If the server has stopped meanwhile, only the next retransmission reveals that.
         let isOpen = link.stall.map { $0.end > time } ?? world.isConnected(to: link.process, life: link.life, at: time)
@@ -96,18 +99,25 @@ final class ClientLinks {
         return nil
     }
 
-    /// Sends a request on a result of `currentLink`. If it can't arrive now, returns when TCP delivers it or gives up.
-    func send(on link: Link, _ world: ClusterSimulation, at time: Int64) -> Int64? {
-        guard let stall = link.stall ?? stall(on: link, since: time, world),
+    /// When lost packets stop delaying a request on a result of `currentLink`; nil if they don't delay it.
+    ///
+    /// - Parameter isNew: the request is sent now. An earlier one has arrived, but a partition can drop its reply.
+    func stallEnd(on link: Link, isNew: Bool, _ world: ClusterSimulation, at time: Int64) -> Int64? {
+        if let stall = link.stall { return stall.end }
+        guard world.losesClientPackets(link.process, at: time),
+            isNew || world.losesAllClientPackets(link.process, at: time),
             let index = links.firstIndex(where: { $0.address == link.address })
         else { return nil }
-        links[index].stall = stall
-        links[index].silentSince = min(link.silentSince, time)
-        return stall.end
+        var socket =
+            sockets[link.address] ?? ClientSocket(to: link.process, userTimeout: behaviour.silentHostTimeout, world)
+        links[index].stall = socket.send(at: time, world, &rng)
+        sockets[link.address] = socket
+        return links[index].stall?.end
     }
 
-    private func stall(on link: Link, since time: Int64, _ world: ClusterSimulation) -> RequestStall? {
-        world.stall(ofRequestTo: link.process, sentAt: time, userTimeout: behaviour.silentHostTimeout)
+    /// The time that lost packets add to a connect; nil if it times out because of them.
+    func handshakeDelay(with address: Address, _ world: ClusterSimulation, at time: Int64) -> Int64? {
+        world.handshakeDelay(with: address, at: time, timeout: behaviour.connectTimeout, &rng)
     }
 
     private func hasTimedOut(_ link: Link, _ world: ClusterSimulation, at time: Int64) -> Bool {
@@ -154,21 +164,22 @@ final class ClientLinks {
         for index in lostServers.indices where lostServers[index].nextAttemptAt <= time {
             if !lostServers[index].isConnecting { countAttempt(index, at: time) }
             let loss = lostServers[index]
-            let delay = world.connectDelay(to: loss.address, at: time, timeout: behaviour.connectTimeout)
-            lostServers[index].isConnecting = delay != nil
-            if let delay {
+            let delay = loss.isConnecting ? 0 : handshakeDelay(with: loss.address, world, at: time)
+            lostServers[index].isConnecting = false
+            if let delay, delay > 0 {
+                lostServers[index].isConnecting = true
                 lostServers[index].nextAttemptAt = time + delay
                 continue
             }
             // An attempt takes 1 ms unless it times out.
             var attemptDuration: Int64 = 1_000_000
-            switch world.connectClient(to: loss.address, at: time) {
+            switch delay == nil ? .silence : world.connectClient(to: loss.address, at: time) {
             // The kernel of a frozen server accepts the connection, but the handshake gets no answer.
             case .accepted(let process)
             where behaviour.silentServerTimeout != nil && !world.answersClusterSlots(process, at: time):
                 attemptDuration = behaviour.connectTimeout
             case .accepted(let process):
-                links.append(Link(address: loss.address, process: process, life: world.life(of: process)))
+                addLink(loss.address, process, world)
                 reconnected.append(loss.address)
             case .refused: break
             case .unreachable, .silence: attemptDuration = behaviour.connectTimeout

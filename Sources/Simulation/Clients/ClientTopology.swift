@@ -43,6 +43,8 @@ final class ClientTopology {
         var answer: TopologyAnswer?
         /// The servers that have accepted a connection for this refresh.
         var connected: [(process: Int, life: UInt32)] = []
+        /// The wait is for the first of the remaining sources, whose connect is complete by then.
+        var isForNextSource: Bool = false
     }
 
     private enum Reply {
@@ -132,7 +134,8 @@ final class ClientTopology {
                 !world.isConnected(to: $0.process, life: $0.life, at: time)
             }
             return ask(
-                waiting.remaining, world, at: time, delay: hasLostConnection ? policy.closedConnectionTimeout : nil)
+                waiting.remaining, world, at: time, delay: hasLostConnection ? policy.closedConnectionTimeout : nil,
+                isFirstConnected: waiting.isForNextSource)
         }
         let isPeriodicDue = isPeriodic && nextPeriodicRefresh <= time
         // Only a command starts an inline refresh, and a command never starts a background one.
@@ -187,13 +190,15 @@ final class ClientTopology {
     ///
     /// - Parameter delay: the time after which the answer takes effect.
     private func ask(
-        _ sources: ArraySlice<Source>, _ world: ClusterSimulation, at time: Int64, delay: Int64? = nil
+        _ sources: ArraySlice<Source>, _ world: ClusterSimulation, at time: Int64, delay: Int64? = nil,
+        isFirstConnected: Bool = false
     ) -> Bool {
         var remaining = sources
         while let source = remaining.first {
             let withThisOne = remaining
             remaining.removeFirst()
-            switch reply(of: source, world, at: time) {
+            let isConnected = policy.asksAll || (isFirstConnected && withThisOne.count == sources.count)
+            switch reply(of: source, isConnected: isConnected, world, at: time) {
             case .topology(let answer):
                 let unasked = policy.asksAll ? listed(in: answer).filter { !servers.contains($0) } : []
                 let wait = (delay ?? 0) + (longestSilence(of: unasked, world, at: time) ?? 0)
@@ -202,6 +207,7 @@ final class ClientTopology {
                 return false
             case .late(let wait):
                 pendingRefresh = PendingRefresh(until: time + wait + (delay ?? 0), remaining: withThisOne, answer: nil)
+                pendingRefresh?.isForNextSource = true
                 return false
             // A client that asks all servers at once has waited for them already.
             case .silence(let wait) where !policy.asksAll:
@@ -217,12 +223,14 @@ final class ClientTopology {
     /// The longest wait for any of the addresses to answer or time out; nil if all respond at once.
     private func longestSilence(of addresses: [Address], _ world: ClusterSimulation, at time: Int64) -> Int64? {
         addresses.compactMap { address -> Int64? in
+            guard let delay = handshakeDelay(with: address, world, at: time) else { return timeToGiveUp }
+            guard delay == 0 else { return delay }
             switch world.connectClient(to: address, at: time) {
             case .accepted(let process):
                 guard hangs(process, world, at: time) else { return nil }
                 return min(world.timeUntilAnswer(of: process, at: time) ?? .max, policy.answerTimeout)
             case .refused: return nil
-            case .unreachable, .silence: return connectDelay(to: address, world, at: time) ?? timeToGiveUp
+            case .unreachable, .silence: return timeToGiveUp
             }
         }.max()
     }
@@ -232,7 +240,7 @@ final class ClientTopology {
         !world.answersClusterSlots(process, at: time) && world.write(toPart: 0, at: process, time: time) == .silence
     }
 
-    private func reply(of source: Source, _ world: ClusterSimulation, at time: Int64) -> Reply {
+    private func reply(of source: Source, isConnected: Bool, _ world: ClusterSimulation, at time: Int64) -> Reply {
         let connection: ConnectAnswer
         let target: Address
         switch source {
@@ -246,6 +254,10 @@ final class ClientTopology {
             connection = world.connect(to: address, at: time)
             target = world.addressForClients(address)
         }
+        if !isConnected {
+            guard let delay = handshakeDelay(with: target, world, at: time) else { return .silence(timeToGiveUp) }
+            guard delay == 0 else { return .late(delay) }
+        }
         switch connection {
         case .accepted(let process):
             if let answer = world.topology(accordingTo: process, at: time) { return .topology(answer) }
@@ -253,17 +265,13 @@ final class ClientTopology {
             let wait = world.timeUntilAnswer(of: process, at: time) ?? .max
             return wait < policy.answerTimeout ? .late(max(1, wait)) : .silence(policy.answerTimeout)
         case .refused: return .nothing
-        case .unreachable, .silence:
-            guard !policy.asksAll, let delay = connectDelay(to: target, world, at: time) else {
-                return .silence(timeToGiveUp)
-            }
-            return .late(delay)
+        case .unreachable, .silence: return .silence(timeToGiveUp)
         }
     }
 
-    /// The time until one of the connects to an address gets through a partition; nil if none does.
-    private func connectDelay(to address: Address, _ world: ClusterSimulation, at time: Int64) -> Int64? {
-        world.connectDelay(to: address, at: time, timeout: policy.connectTimeout, connects: policy.connects)
+    /// The time that lost packets add to the connects to an address; nil if all of them time out.
+    private func handshakeDelay(with address: Address, _ world: ClusterSimulation, at time: Int64) -> Int64? {
+        world.handshakeDelay(with: address, at: time, timeout: policy.connectTimeout, connects: policy.connects, &rng)
     }
 
     /// The duration of all connects to an address that does not answer.

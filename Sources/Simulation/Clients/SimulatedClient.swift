@@ -125,7 +125,7 @@ final class SimulatedClient {
         guard let delay = behaviour.refresh.endsWaitsAfter else { return }
         links.stopReconnecting(exceptTo: topology.servers)
         for part in lanes.indices where !topology.servers.contains(lanes[part].target) {
-            guard [.queued, .listening, .connecting, .repeatingSyn].contains(lanes[part].state) else { continue }
+            guard [.queued, .listening, .connecting, .handshaking].contains(lanes[part].state) else { continue }
             lanes[part].cutAt = min(lanes[part].cutAt, time + delay)
             lanes[part].at = min(lanes[part].at, lanes[part].cutAt)
         }
@@ -147,7 +147,7 @@ final class SimulatedClient {
         switch lanes[part].state {
         case .listening: awaitReply(part, world, at: time)
         case .connecting: failToConnect(part, at: time)
-        case .repeatingSyn: connect(part, world, at: time)
+        case .handshaking: connect(part, world, at: time)
         case .idle, .resting, .attempting, .queued: attempt(part, world, at: time)
         }
     }
@@ -204,8 +204,11 @@ final class SimulatedClient {
 
     private func connect(_ part: Int, _ world: ClusterSimulation, at time: Int64) {
         let target = lanes[part].target
-        if let delay = world.connectDelay(to: target, at: time, timeout: behaviour.connectTimeout) {
-            return wait(part, .repeatingSyn, until: time + delay)
+        if lanes[part].state != .handshaking {
+            guard let delay = links.handshakeDelay(with: target, world, at: time) else {
+                return wait(part, .connecting, until: time + behaviour.connectTimeout)
+            }
+            guard delay == 0 else { return wait(part, .handshaking, until: time + delay) }
         }
         switch world.connectClient(to: target, at: time) {
         case .accepted(let process):
@@ -254,14 +257,17 @@ final class SimulatedClient {
         _ part: Int, on link: ClientLinks.Link, _ world: ClusterSimulation, at time: Int64
     ) {
         guard time >= max(lanes[part].heldUntil, link.heldUntil) else { return listen(part, at: time) }
-        if let arrival = links.send(on: link, world, at: time) {
-            return listen(part, at: time, nextPoll: min(arrival, links.deadline(of: link, at: time)))
+        if let stallEnd = links.stallEnd(on: link, isNew: time == lanes[part].askedAt, world, at: time) {
+            links.noteAnswer(link.address, isSilence: true, at: time)
+            return listen(part, at: time, nextPoll: min(stallEnd, links.deadline(of: link, at: time)))
         }
         let answer = world.write(toPart: part, at: link.process, time: time)
         links.noteAnswer(link.address, isSilence: answer == .silence, at: time)
         switch answer {
         case .done:
-            let isSteady = lanes[part].attempt == 1 && link.process == world.server(ofPart: part)
+            let isSteady =
+                lanes[part].attempt == 1 && link.process == world.server(ofPart: part)
+                && !world.losesClientPackets(link.process, at: time)
             succeed(part, at: time, mayRest: isSteady && link.address == topology.owners[part])
         case .moved(let address):
             followRedirect(part, to: world.addressForClients(address), from: link, world, at: time)

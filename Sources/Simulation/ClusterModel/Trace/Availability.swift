@@ -152,10 +152,9 @@ extension ClusterSimulation {
     /// Whether `p` can reach more than half of the nodes, counting itself and dead ones. A master in a minority keeps
     /// serving for a node timeout, but most clients can't reach it, and the writes that it acknowledges are lost once
     /// it is replaced. If a host is partitioned, clients are assumed to be on the other side, however many nodes it
-    /// has. A grey fault makes `p` unreachable while its clients wait for longer than their timeout.
-    func isWithMajority(_ p: Int, at time: Int64) -> Bool {
+    /// has.
+    func isOnClientsSide(_ p: Int, at time: Int64) -> Bool {
         if network.isFaultFree { return true }
-        if network.reachability.stallsClients(of: p) { return false }
         if let isCutOff = network.isHostCutOff(p, at: time) { return !isCutOff }
         var reachableCount = 0
         for q in 0..<count where q == p || !network.reachability.arePartitioned(p, q, at: time) { reachableCount += 1 }
@@ -164,12 +163,21 @@ extension ClusterSimulation {
         return reachableCount * 2 > count
     }
 
+    /// Like `isOnClientsSide`, but false while a grey fault makes the clients of `p` wait longer than their timeout.
+    func isWithMajority(_ p: Int, at time: Int64) -> Bool {
+        network.isFaultFree || (!network.reachability.stallsClients(of: p) && isOnClientsSide(p, at: time))
+    }
+
     /// Whether the server gets and accepts writes at `time`. `availability.acceptsWrites` has the last scan's answer.
     private func acceptsWrites(_ p: Int, at time: Int64) -> Bool {
+        wouldAcceptWrites(p, at: time) && (network.isFaultFree || !network.reachability.keepsWriters(from: p, at: time))
+    }
+
+    /// Whether the server accepts a write that reaches it.
+    func wouldAcceptWrites(_ p: Int, at time: Int64) -> Bool {
         guard processes[p].state == .running, nodes[p].isMaster, nodes[p].stateIsOk else { return false }
         let isBlocked = processes[p].writesPausedUntil > time || processes[p].stalledUntil > time
         guard !isBlocked, !faults.hasFullDisk(p, at: time) else { return false }
-        if !network.isFaultFree, network.reachability.keepsWriters(from: p, at: time) { return false }
         return hasGoodReplicas(p) && !traits[p].refusesWrites && !isStuckImporting(p)
     }
 

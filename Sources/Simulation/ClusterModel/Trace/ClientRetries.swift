@@ -1,80 +1,114 @@
+package import Randomness
 package import RedisCluster
 import SystemModel
 
-/// The wait of a request whose packets a partition drops. Times are ns after the fault.
+/// The wait of a request whose packets are lost. Times are ns after the fault.
 package struct RequestStall: Sendable {
-    package let sentAt: Int64
-    /// When a retransmission gets through, or the client's kernel gives up.
+    /// When the reply arrives, or the client's kernel gives up.
     package let end: Int64
     /// The kernel gives up, and closes the connection.
     package let closesConnection: Bool
 }
 
-/// When a client's packets get through a partition: at TCP's first retry after it, not when it heals. A frozen server
-/// causes no retries, because its kernel acknowledges the packets.
+/// A client's connection during a network fault. Its requests resume at TCP's next retry, not when the network heals.
+/// A frozen server causes no retries, because its kernel acknowledges the packets.
 ///
-/// Times are ns after the fault. The answers consider only the partitions that have begun.
-extension ClusterSimulation {
+/// Times are ns after the fault. A request's fate is decided when it is sent, from the faults that have begun.
+package struct ClientSocket {
     /// Linux closes a connection whose data is not acknowledged for this long (tcp_retries2 of 15).
     private static let retransmissionLimit: Int64 = .milliseconds(924_600)
 
-    /// Nil if a request that is sent to process `p` at `time` arrives at once.
-    ///
+    private let server: Int
+    private let limit: Int64
+    private var connection: LossyConnection
+
     /// - Parameter userTimeout: the socket's TCP_USER_TIMEOUT, if it has one.
-    package func stall(ofRequestTo p: Int, sentAt time: Int64, userTimeout: Int64?) -> RequestStall? {
-        guard isPartitionedFromClients(p, at: time) else { return nil }
-        let limit = userTimeout ?? Self.retransmissionLimit
-        let arrival = firstArrival(.forData, at: p, since: time, within: limit)
-        return RequestStall(sentAt: time, end: arrival ?? time + limit, closesConnection: arrival == nil)
+    package init(to server: Int, userTimeout: Int64?, _ world: ClusterSimulation) {
+        self.server = server
+        limit = userTimeout ?? Self.retransmissionLimit
+        connection = LossyConnection(roundTrip: world.network.roundTrip(server, server, at: world.now))
     }
 
-    /// The time until a repeated SYN gets through the partition that drops the first one. Nil if none does before the
-    /// timeout, or if no partition drops the first.
+    /// Nil if the request and its reply get through at once.
+    package mutating func send(at time: Int64, _ world: ClusterSimulation, _ rng: inout RandomStream) -> RequestStall? {
+        let (server, start, isLarge) = (server, world.faultTime + time, world.hasLargeWrites(server))
+        let reply = connection.exchange(at: start, until: start + limit) { end, hasData, instant in
+            world.passes(server, from: end, isLarge: isLarge && hasData && end == .opener, at: instant, &rng)
+        }
+        guard let reply else { return RequestStall(end: time + limit, closesConnection: true) }
+        return reply > start ? RequestStall(end: reply - world.faultTime, closesConnection: false) : nil
+    }
+}
+
+/// The packets between clients and servers. `time` is in ns after the fault, and `instant` on the simulation's clock.
+extension ClusterSimulation {
+    /// Whether a partition or a grey fault that has not ended may drop packets between clients and process `p`.
+    package func losesClientPackets(_ p: Int, at time: Int64) -> Bool {
+        guard !network.isFaultFree else { return false }
+        let instant = faultTime + time
+        return !isOnClientsSide(p, at: instant)
+            || network.reachability.faults.contains { $0.isGrey && $0.left[p] && instant < $0.until }
+    }
+
+    /// Whether not even a small request gets an answer from the kernel of process `p` now.
+    package func losesAllClientPackets(_ p: Int, at time: Int64) -> Bool {
+        guard !network.isFaultFree else { return false }
+        let instant = faultTime + time
+        return loss(p, from: .opener, isLarge: false, at: instant) >= 1
+            || loss(p, from: .acceptor, isLarge: false, at: instant) >= 1
+    }
+
+    /// The time that lost packets add to a connect: 0 if none is lost, and nil if it times out because of them.
     ///
     /// - Parameters:
     ///   - address: a result of `addressForClients`.
     ///   - connects: how many connects the client makes in a row, each with this timeout.
-    package func connectDelay(to address: Address, at time: Int64, timeout: Int64, connects: Int = 1) -> Int64? {
-        guard !network.isFaultFree, address != noAddress else { return nil }
+    package func handshakeDelay(
+        with address: Address, at time: Int64, timeout: Int64, connects: Int = 1, _ rng: inout RandomStream
+    ) -> Int64? {
+        guard !network.isFaultFree, address != noAddress else { return 0 }
         let p = network.addresses.resident(at: resolvedForClients(address, at: time))
-        guard p >= 0, isPartitionedFromClients(p, at: time) else { return nil }
+        guard p >= 0, losesClientPackets(p, at: time) else { return 0 }
         for earlierConnects in 0..<Int64(connects) {
-            let start = time + earlierConnects * timeout
-            if let arrival = firstArrival(clientSyns, at: p, since: start, within: timeout) { return arrival - time }
+            let start = faultTime + time + earlierConnects * timeout
+            let end = LossyConnection.handshake(at: start, until: start + timeout, syns: network.synRetransmission) {
+                sender, _, instant in passes(p, from: sender, isLarge: false, at: instant, &rng)
+            }
+            if let end { return end - (faultTime + time) }
         }
         return nil
     }
 
-    fileprivate func isPartitionedFromClients(_ p: Int, at time: Int64) -> Bool {
-        !isWithMajority(p, at: faultTime + time)
-    }
-
-    private var clientSyns: Retransmission { .forConnects(linear: model.environment.network.linearSynTimeouts) }
-
-    private func attempt(_ series: Retransmission, after time: Int64, since start: Int64) -> Int64 {
-        series.attempt(after: faultTime + time, since: faultTime + start) - faultTime
-    }
-
-    private func firstArrival(_ series: Retransmission, at p: Int, since start: Int64, within limit: Int64) -> Int64? {
-        var time = start
-        while isPartitionedFromClients(p, at: time) {
-            time = attempt(series, after: time + 1, since: start)
-            guard time - start < limit else { return nil }
+    /// The probability that a packet is lost. The client is the opener.
+    private func loss(_ p: Int, from sender: LossyConnection.End, isLarge: Bool, at instant: Int64) -> Double {
+        guard isOnClientsSide(p, at: instant) else { return 1 }
+        let packet = Reachability.Packet(isOnBus: false, isLarge: isLarge)
+        var passing = 1.0
+        for fault in network.reachability.faults where fault.isGrey && fault.left[p] {
+            guard fault.end(after: instant) != nil else { continue }
+            passing *= 1 - fault.loss(of: packet, fromLeft: sender == .acceptor)
         }
-        return time
+        return 1 - passing
     }
 
-    /// The first packet at or after `end` of a client that gives up each request or connect after `timeout`, and
-    /// connects again at once.
+    fileprivate func passes(
+        _ p: Int, from sender: LossyConnection.End, isLarge: Bool, at instant: Int64, _ rng: inout RandomStream
+    ) -> Bool {
+        !rng.chance(loss(p, from: sender, isLarge: isLarge, at: instant))
+    }
+
+    /// The first packet at or after the `end` of a partition, from a client that gives up each request or connect after
+    /// `timeout`, and connects again at once. Times are ns after the fault.
     fileprivate func nextPacket(after end: Int64, droppedSince start: Int64, timeout: Int64) -> Int64 {
         let lastStart = end - (end - start) % timeout
-        let series = lastStart == start ? .forData : clientSyns
-        return min(attempt(series, after: end, since: lastStart), lastStart + timeout)
+        let series = lastStart == start ? .forRequests : network.synRetransmission
+        let retry = series.attempt(after: faultTime + end, since: faultTime + lastStart) - faultTime
+        return min(retry, lastStart + timeout)
     }
 }
 
 /// The service of slots as clients with a timeout see it. A master that returns from a partition stays silent for them
-/// until their next retry.
+/// until their next retry. The downtime of a grey fault already includes the retries.
 package struct RetryingClients {
     /// Times are ns after the fault.
     private struct Piece {
@@ -98,7 +132,8 @@ package struct RetryingClients {
         var service = world.service(ofPiece: index, at: time)
         if index == pieces.count { pieces.append(Piece(downtime: service.downtime)) }
         var piece = pieces[index]
-        if let master = service.master, service.writes == .silent, world.isPartitionedFromClients(master, at: time) {
+        let instant = world.faultTime + time
+        if let master = service.master, service.writes == .silent, !world.isOnClientsSide(master, at: instant) {
             piece.partition = piece.partition ?? (master, time - (service.downtime - piece.downtime), piece.downtime)
             piece.wait = 0..<0
         } else if let partition = piece.partition {

@@ -76,7 +76,8 @@ extension ClusterSimulation {
         return answer
     }
 
-    /// A number that changes if a connection closes, or if a write to some master would get another answer.
+    /// A number that changes if a connection closes, a master begins to lose packets, or a write to some master would
+    /// get another answer.
     package func fingerprintForClients(at time: Int64) -> Int {
         var fingerprint = 0
         // A polynomial hash with an arbitrary prime.
@@ -85,6 +86,7 @@ extension ClusterSimulation {
         for part in 0..<slotPieceCount {
             let master = server(ofPart: part)
             add(master >= 0 && write(toPart: part, at: master, time: time) == .done ? master : -1)
+            if master >= 0, losesClientPackets(master, at: time) { add(part) }
         }
         return fingerprint
     }

@@ -54,6 +54,7 @@ extension ClusterSimulation {
     /// What a write gets from the last master of slots that accept none.
     private func failure(at master: Int, piece: Int, time: Int64) -> SlotService.Answer {
         guard master >= 0 else { return .refused }
+        if network.reachability.stallsClients(of: master) { return .silent }
         switch connect(to: network.addresses[master], at: time) {
         case .refused, .unreachable: return .refused
         case .silence: return .silent

@@ -86,9 +86,9 @@ extension ClusterSimulation {
         return network.addresses.isSilent(address) ? .silence : .refused
     }
 
-    /// Packets to the process are dropped.
+    /// All packets to the process are dropped. If only some are, `ClientSocket` finds the delay of each request.
     private func isUnreachable(_ p: Int, at instant: Int64) -> Bool {
-        pods?.isLost(worker: network.host(of: p)) == true || !isWithMajority(p, at: instant)
+        pods?.isLost(worker: network.host(of: p)) == true || losesAllClientPackets(p, at: instant - faultTime)
     }
 
     /// Whether a connection that was opened during this `life` of the process still appears open to the client. An
@@ -106,6 +106,7 @@ extension ClusterSimulation {
         guard nodes[p].stateIsOk, owner != noPeer else { return .refused }
         if owner != ClusterNode.myself { return .moved(nodes[p].table.peers[Int(owner)].address) }
         if availability.acceptsWrites(p) { return .done }
+        if network.reachability.stallsClients(of: p), wouldAcceptWrites(p, at: instant) { return .done }
         if faults.hasFullDisk(p, at: instant) { return .refused }
         let isWriteDelayed = processes[p].writesPausedUntil > instant || processes[p].stalledUntil > instant
         return isWriteDelayed ? .silence : .refused
