@@ -29,6 +29,7 @@ struct Network: ~Copyable {
     /// One-way packet delays.
     private let withinHost: Distribution
     private let betweenHosts: Distribution
+    private let medianBetweenHosts: Int64
     /// The time from the first unanswered ARP request to EHOSTUNREACH.
     private let unreachableAfter: Distribution
     let synRetransmission: Retransmission
@@ -46,6 +47,7 @@ struct Network: ~Copyable {
         let settings = model.environment.network
         withinHost = settings.withinHost
         betweenHosts = settings.betweenHosts
+        medianBetweenHosts = Int64(settings.betweenHosts.quantile(0.5))
         unreachableAfter = settings.unreachableAfter
         synRetransmission = .forConnects(linear: settings.linearSynTimeouts)
         delaysAcknowledgements = settings.delayedAcknowledgements
@@ -128,7 +130,15 @@ struct Network: ~Copyable {
 
     /// The usual time of a packet and its answer, ns.
     func roundTrip(_ p: Int, _ q: Int, at time: Int64) -> Int64 {
-        2 * (Int64(betweenHosts.quantile(0.5)) + reachability.extraDelay(p, q, at: time))
+        2 * (medianBetweenHosts + reachability.extraDelay(p, q, at: time))
+    }
+
+    /// The usual one-way delay, ns; nil below 2 ms, where the waits of Nagle's algorithm are not worth their events.
+    @inline(__always)
+    func slowPathDelay(_ from: Int, _ to: Int, at time: Int64) -> Int64? {
+        var total = areOnOneHost(from, to) ? 0 : medianBetweenHosts
+        if !isFaultFree { total += reachability.extraDelay(from, to, at: time) }
+        return total >= .milliseconds(2) ? total : nil
     }
 
     /// Gives `body` the path of a connection from `opener` to `acceptor`.

@@ -97,7 +97,13 @@ extension Network {
         let arrival = max(earliest, previousArrival)
         connection.pointee.lastToAcceptor = arrival
         events.schedule(.arrive(id, generation: connection.pointee.generation, message, toAcceptor: true), at: arrival)
-        guard connection.pointee.isLocal else { return }
+        guard connection.pointee.isLocal else {
+            // A message has two segments, so the receiver acknowledges it at once.
+            if let delay = slowPathDelay(to, from, at: arrival) {
+                connection.pointee.unacknowledgedUntil = arrival + delay
+            }
+            return
+        }
         // An ACK that was not piggybacked within 40 ms was sent alone, which ended pingpong mode.
         if connection.pointee.acknowledgementOwed, arrival - previousArrival > Network.delayedAcknowledgement {
             connection.pointee.delaysAcks = false
