@@ -129,9 +129,7 @@ struct HealthTests {
         entries += (2...6).map { cluster.change($0, [1, 4]) }
         let account = IncidentSummary(Recording(header: .init(startedAt: 1, interval: 50_000), entries: entries))
         #expect(account.sentence(forecast: nil) == "shard 1: 6.1 to 7.1 s without writes")
-        #expect(account.sentence(forecast: (7, 9), agrees: true).hasSuffix("forecast 7.0 to 9.0 s"))
-        #expect(account.sentence(forecast: (0, 0), agrees: false).hasSuffix("forecast 0.0 to 0.0 s"))
-        #expect(account.sentence(forecast: (0, 0), agrees: true).hasSuffix("this total was not"))
+        #expect(account.sentence(forecast: (7, 9)).hasSuffix("without writes, forecast 7.0 to 9.0 s"))
     }
 
     @Test("Twenty minutes of faults a minute apart are split between two faults")

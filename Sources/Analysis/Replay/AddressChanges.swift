@@ -9,9 +9,12 @@ import RedisCluster
 struct AddressChanges {
     /// For each server, the intervals in which some other node first showed a new address for it.
     private var changes: [[ObservedInterval]]
+    /// For each server, all addresses that other nodes showed for it.
+    private var listed: [Set<String>]
 
     init(_ recording: Recording, numbers: [NodeName: Int]) {
         changes = Array(repeating: [], count: numbers.count)
+        listed = Array(repeating: [], count: numbers.count)
         // The last address that each observer showed for each subject.
         var last: [[String?]] = Array(
             repeating: Array(repeating: nil, count: numbers.count), count: numbers.count)
@@ -22,7 +25,12 @@ struct AddressChanges {
             let address = "\(line.address.ip):\(line.address.port)"
             if let known = last[observer][subject], known != address { changes[subject].append(interval) }
             last[observer][subject] = address
+            listed[subject].insert(address)
         }
+    }
+
+    func isListed(_ subject: Int, at address: NodeAddress) -> Bool {
+        listed[subject].contains("\(address.ip):\(address.port)")
     }
 
     /// When a server announced its new address after a silence that began at `start` and had ended by `end`; nil if no

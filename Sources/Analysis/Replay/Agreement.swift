@@ -59,7 +59,9 @@ package struct Agreement: Sendable {
         package let predictedMedian: Double?
     }
 
-    package init(_ replays: [RecordingReplay]) {
+    /// Recordings that can't be replayed are left out.
+    package init(_ all: [RecordingReplay]) {
+        let replays = all.filter(\.isRepeatable)
         recordings = replays.count
         bands = Agreement.bands(replays) { _ in true }
         kinds = ViewChange.Kind.allCases.compactMap { Agreement.kindAgreement($0, replays) }
@@ -101,7 +103,7 @@ package struct Agreement: Sendable {
         let reached = findings.count(where: \.wasReached)
         let expected = findings.reduce(0) { $0 + $1.share }
         // Skip a stage that was neither seen nor likely.
-        if reached == 0, expected < 0.05 * Double(findings.count) { return nil }
+        if reached == 0, findings.isEmpty || expected < 0.05 * Double(findings.count) { return nil }
         let ranks = findings.compactMap(\.rank)
         let test = KolmogorovSmirnov(ranks) { $0 }
         // Laplace's rule of succession, so that no probability is exactly 0 or 1.

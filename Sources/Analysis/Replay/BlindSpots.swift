@@ -14,12 +14,7 @@ package struct BlindSpots: Sendable {
 
     /// The resulting times are µs after the recording's start.
     init(_ recording: Recording, names: [NodeName], uptime: RecordedUptime) {
-        var firstAnswers = [Int64](repeating: .max, count: names.count)
-        let numbers = names.numbersByName
-        for case .view(let seen) in recording.entries {
-            guard let node = numbers[seen.observer] else { continue }
-            firstAnswers[node] = min(firstAnswers[node], seen.interval.before)
-        }
+        let firstAnswers = recording.firstAnswers(of: names)
         let beginning = FirstViews(recording).latest
         times = names.indices.map { node in
             var spots: [Range<Int64>] = []

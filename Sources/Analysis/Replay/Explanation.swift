@@ -179,6 +179,6 @@ extension RecordingReplay {
         change.apply(&changed)
         let runs = changed.run(runCount: runCount, jobs: jobs, shouldStop: shouldStop)
         guard !runs.isEmpty else { return .infinity }
-        return Predictions(runs, victims: Set(victims)).misfit(of: seen, horizon: horizon)
+        return Predictions(runs.map(\.seen), victims: Set(victims)).misfit(of: seen, horizon: horizon)
     }
 }

@@ -1,6 +1,7 @@
 package import Recording
 package import RedisCluster
 package import SystemModel
+import Wording
 
 /// The faults to simulate when a recording is replayed. They come from the recording's action notes, such as "killed
 /// this server", or else are inferred from the servers' behavior. Recordings use µs, and the simulation ns.
@@ -10,6 +11,10 @@ package struct ImpliedScenario: Sendable {
     package let isInferred: Bool
     /// Actions and events that can't be simulated, in sentences. A comparison would mislead.
     package let obstacles: [String]
+    /// A network fault that can't be replayed. It is also the first obstacle, and inferred steps are then only its
+    /// symptoms.
+    package let networkFault: RecordedNetworkFault?
+    let uptime: RecordedUptime
     /// When the recorder could not see running nodes, µs after the recording's start.
     let blindSpots: BlindSpots
     /// The gaps in the recording, in sentences.
@@ -32,18 +37,22 @@ package struct ImpliedScenario: Sendable {
     ) {
         let uptime = RecordedUptime(
             recording, names: names, nodeTimeout: source == .assumed ? nil : model.conf.nodeTimeout)
+        self.uptime = uptime
         blindSpots = BlindSpots(recording, names: names, uptime: uptime)
         gaps = blindSpots.remarks(names)
         let noted = NotedActions(recording, names: names, uptime: uptime, model: model)
         isInferred = !noted.isComplete
         if noted.isComplete {
             steps = noted.steps
-            obstacles = noted.obstacles
+            networkFault = noted.networkFault
+            obstacles = [networkFault?.description].compactMap(\.self) + noted.obstacles
         } else {
             steps = InferredActions(recording, names: names, uptime: uptime, model: model).steps
             let earlier = EarlierFaults(recording, names: names).obstacles
-            let unnoted = UnnotedCommands(recording, names: names, uptime: uptime, nodeTimeout: model.conf.nodeTimeout)
-            obstacles = earlier + unnoted.obstacles + Self.unknownTimeout(source, steps)
+            let others = earlier + UnnotedCommands(recording, names: names, uptime: uptime).obstacles
+            let evidence = NetworkEvidence(recording, names: names, uptime: uptime, nodeTimeout: model.conf.nodeTimeout)
+            networkFault = evidence.fault(hasOtherCause: !steps.isEmpty || !others.isEmpty)
+            obstacles = [networkFault?.description].compactMap(\.self) + others + Self.unknownTimeout(source, steps)
         }
     }
 
@@ -59,7 +68,17 @@ package struct ImpliedScenario: Sendable {
     /// When the first step was done, µs after the recording's start.
     package var fault: ObservedInterval? { steps.first?.interval }
 
-    /// Widens the time of a view change that follows an inferred CLUSTER FAILOVER by the uncertainty of the command's
+    /// Says how an inferred first command was dated; empty for other first steps.
+    package var timingCaveats: [String] {
+        guard isInferred, obstacles.isEmpty, let first = steps.first, case .failover = first.action else { return [] }
+        let width = Phrase.duration(Double(first.interval.before.microsecondsLater(than: first.interval.after)) * 1000)
+        return [
+            "times count from CLUSTER FAILOVER, which the recorder can't see, and dates only to within \(width). A "
+                + "forecast for a pod's deletion counts from the deletion, so it includes the start of the preStop hook"
+        ]
+    }
+
+    /// Widens the time of a view change that follows an inferred command by the uncertainty of the command's
     /// time. The simulation runs the command in the middle of its interval, and the error of that estimate must not
     /// count as a disagreement. All times already allow for the uncertainty of the first step.
     func allowingForUnseenCommands(_ seen: Seen) -> Seen {
@@ -68,7 +87,7 @@ package struct ImpliedScenario: Sendable {
         let gossipTime: Int64 = 1_000_000_000
         var margin: Int64 = 0
         for step in steps.dropFirst() {
-            guard case .failover = step.action else { continue }
+            guard step.action.kind == .order else { continue }
             let earliestCommandTime = step.interval.after.microsecondsLater(than: origin) * 1000
             let latestCommandTime = step.interval.before.microsecondsLater(than: origin) * 1000
             // The change happened between `seen.after` and `seen.before`.
@@ -114,6 +133,7 @@ extension Action {
         case .terminate: "terminated (SIGTERM)"
         case .freeze: "stopped answering (frozen, or cut off)"
         case .partition: "cut off"
+        case .dropPackets: "hit by a network fault"
         case .loseVolume: "killed, and lost their files"
         case .failover(_, .plain): "ordered to fail over"
         case .failover(_, let mode): "ordered to fail over (\(mode.rawValue))"

@@ -7,6 +7,8 @@ struct NotedActions {
     private(set) var steps: [ImpliedScenario.Step] = []
     /// A sentence for each note that can't be replayed.
     private(set) var obstacles: [String] = []
+    /// The first fault that drops only some packets, or only at times.
+    private(set) var networkFault: RecordedNetworkFault?
     /// True if any note has an action; nothing is inferred then.
     private(set) var isComplete = false
     private let notes: [Note]
@@ -39,13 +41,13 @@ struct NotedActions {
         case .kill:
             for target in targets {
                 let downtime = absence(of: target, from: note.at, note, later)
-                let hasNewAddress = uptime.movesElsewhere(target)
+                let hasNewAddress = uptime.silence(of: target, from: note.at)?.hasNewAddress ?? false
                 addStep(.kill(.process(target), restartAfter: downtime, newAddress: hasNewAddress), [target], note)
             }
         case .terminate:
             for target in targets {
                 let downtime = absence(of: target, from: endAfterSignal(to: target, note), note, later)
-                let hasNewAddress = uptime.movesElsewhere(target)
+                let hasNewAddress = uptime.silence(of: target, from: note.at)?.hasNewAddress ?? false
                 addStep(.terminate(.process(target), restartAfter: downtime, newAddress: hasNewAddress), [target], note)
             }
         case .loseVolume:
@@ -55,13 +57,13 @@ struct NotedActions {
                     [target], note)
             }
         case .freeze: for target in targets { freeze(target, note, later) }
+        case .dropPackets:
+            networkFault = networkFault ?? RecordedNetworkFault(note)
+            let duration = timeUntilHealed(note, later)
+            addStep(.dropPackets(.servers(targets), PacketDrop(), duration: duration), targets, note)
         case .cut:
-            let healNote = later.first { other in
-                other.recordedAction == .heal
-                    && (other.targets.isEmpty || !Set(other.targets).isDisjoint(with: note.targets))
-            }
             let others = (0..<numbers.count).filter { !targets.contains($0) }
-            let duration = healNote.map { nanoseconds(from: note.at, to: $0.at) }
+            let duration = timeUntilHealed(note, later)
             addStep(.partition([.servers(targets), .servers(others)], duration: duration), targets, note)
         case .failover:
             for target in targets { addStep(.failover(.process(target), NotedActions.mode(note)), [target], note) }
@@ -80,6 +82,15 @@ struct NotedActions {
         steps.append(
             ImpliedScenario.Step(
                 interval: ObservedInterval(after: note.at, before: note.at), action: action, targets: targets))
+    }
+
+    /// In ns; nil if no later note heals the network fault.
+    private func timeUntilHealed(_ note: Note, _ later: ArraySlice<Note>) -> Int64? {
+        let healNote = later.first { other in
+            other.recordedAction == .heal
+                && (other.targets.isEmpty || !Set(other.targets).isDisjoint(with: note.targets))
+        }
+        return healNote.map { nanoseconds(from: note.at, to: $0.at) }
     }
 
     /// When the process actually exited: SIGTERM only asks it to.

@@ -8,7 +8,7 @@ import SystemModel
 ///
 /// `init` collects the silences, decides for each whether the server was really down, and then refines when it ended.
 /// Nodes are indices into `names`. An `ObservedInterval` bounds a moment: later than `after`, no later than `before`.
-struct RecordedUptime {
+struct RecordedUptime: Sendable {
     /// A time in which a node did not answer, µs after the recording's start.
     struct Silence {
         var node: Int
@@ -25,11 +25,22 @@ struct RecordedUptime {
         var endsUnseen = false
         /// The server was running, and only the recorder missed it: its connection was lost or rejected.
         var isRecorderFault = false
+        /// The server rejected the recorder's login or permissions.
+        var rejectsRecorder = false
+        /// At first a poll went unanswered, which a closed port does not explain.
+        var beganWithTimeout = false
+        /// The server came back at another address.
+        var hasNewAddress = false
+
+        func overlaps(_ other: Silence) -> Bool {
+            other.begins.after < (ends?.before ?? .max) && begins.after < (other.ends?.before ?? .max)
+        }
     }
 
     /// In the order in which they began.
     private(set) var silences: [Silence] = []
-    private var addresses: [[NodeAddress]]
+    /// For each node, the addresses at which the recorder reached it, and from when.
+    private var addresses: [[(at: Int64, address: NodeAddress)]]
     /// For each node, its run IDs and when each was first seen.
     private var runIDs: [[(at: Int64, id: String)]]
 
@@ -48,7 +59,7 @@ struct RecordedUptime {
                 updateSilences(silence, node, &ongoingSilences)
             case .server(let server):
                 guard let node = numbers[server.id] else { continue }
-                if addresses[node].last != server.address { addresses[node].append(server.address) }
+                addresses[node].append((server.at, server.address))
                 if runIDs[node].last?.id != server.runID { runIDs[node].append((server.at, server.runID)) }
             case .view, .change, .status, .note: break
             }
@@ -62,6 +73,7 @@ struct RecordedUptime {
             guard let end = silences[index].ends else { continue }
             let node = silences[index].node
             let start = silences[index].begins.after
+            silences[index].hasNewAddress = returnsElsewhere(silences[index], addressChanges)
             if let announced = addressChanges.first(of: node, from: start, to: end.before) {
                 silences[index].ends = announced
             } else if silences[index].died, let firstPong = pongs.first(of: node, answering: end) {
@@ -88,7 +100,10 @@ struct RecordedUptime {
             } else {
                 if silence.kind != .timeout { silences[index].died = true }
                 if silence.kind == .refused { silences[index].isFullResync = false }
-                if silence.isRefusal { silences[index].isRecorderFault = true }
+                if silence.isRefusal {
+                    silences[index].isRecorderFault = true
+                    silences[index].rejectsRecorder = true
+                }
                 return
             }
         }
@@ -98,7 +113,8 @@ struct RecordedUptime {
             Silence(
                 node: node, begins: silence.interval, died: silence.kind != .timeout,
                 isFullResync: silence.kind == .loading,
-                isRecorderFault: silence.isRefusal))
+                isRecorderFault: silence.isRefusal, rejectsRecorder: silence.isRefusal,
+                beganWithTimeout: silence.kind == .timeout && !silence.isRefusal))
     }
 
     /// Decides whether the server died, and whether it was down at all.
@@ -141,16 +157,24 @@ struct RecordedUptime {
     /// Whether all nodes were silent at some time within a silence. If so, the recorder itself was cut off.
     func areAllSilent(during silence: Silence) -> Bool {
         guard !silence.died, addresses.count > 1 else { return false }
-        let overlapping = silences.filter { other in
-            other.begins.after < (silence.ends?.before ?? Int64.max)
-                && silence.begins.after < (other.ends?.before ?? Int64.max)
-        }
-        return Set(overlapping.map(\.node)).count == addresses.count
+        return Set(silences.filter(silence.overlaps).map(\.node)).count == addresses.count
     }
 
-    /// Whether a node was ever reached under another address than at first.
-    func movesElsewhere(_ node: Int) -> Bool {
-        addresses[node].dropFirst().contains { $0.ip != addresses[node][0].ip || $0.port != addresses[node][0].port }
+    /// The silences that are a fault of the server, not a full resync or a problem of the recorder.
+    var faults: [Silence] { silences.filter { !$0.isFullResync && !$0.isRecorderFault && !areAllSilent(during: $0) } }
+
+    /// Whether a node had another address between this silence and its next one.
+    private func returnsElsewhere(_ silence: Silence, _ changes: AddressChanges) -> Bool {
+        let start = silence.begins.after
+        let end = silences.first { $0.node == silence.node && $0.begins.after > start && $0.died }?.begins.after ?? .max
+        if changes.first(of: silence.node, from: start, to: end) != nil { return true }
+        // The recorder may find a server that its peers have lost. It may also switch from a seed's name to the address
+        // that the peers have always listed.
+        let reached = addresses[silence.node].filter { $0.at < end }
+        guard let old = reached.last(where: { $0.at <= start })?.address, let new = reached.last?.address else {
+            return false
+        }
+        return (new.ip, new.port) != (old.ip, old.port) && !changes.isListed(silence.node, at: new)
     }
 
     /// The first silence of a node that had not ended at `time`.

@@ -20,6 +20,10 @@ package struct RecordingReplay: Sendable {
     /// Runs began with the pings that the recording's first views show.
     package let isConditionedOnPings: Bool
     package let predictions: Predictions
+    package let downtime: RecordedDowntime
+    /// The downtime in the runs: of any shard, and of the one that was down longest.
+    package let predictedDowntime: Prediction
+    package let predictedWorstShardDowntime: Prediction
     /// Every view change of the recording, in the order of its time.
     package let findings: [ComparedViewChange]
     /// Every stage, reached or not.
@@ -91,8 +95,10 @@ package struct RecordingReplay: Sendable {
             beginning: beginning, polling: recording.polling(names),
             blindSpots: implied.blindSpots.since(origin), seed: options.seed &+ UInt64(number) &* 1_000_003)
         let victims = Set(implied.steps.filter { $0.action.makesUnavailable }.flatMap(\.targets))
-        let runs = simulation.run(
-            runCount: options.runCount, jobs: options.jobs, shouldStop: options.shouldStop)
+        // The runs of a network fault are not compared.
+        let runCount = implied.networkFault == nil ? options.runCount : OutlierTest.enough
+        let outcomes = simulation.run(runCount: runCount, jobs: options.jobs, shouldStop: options.shouldStop)
+        let runs = outcomes.map(\.seen)
         guard runs.count >= OutlierTest.enough else { throw ReplayError("it was interrupted") }
         let predictions = Predictions(runs, victims: victims)
         // To judge one recording, compare it with runs that are cut off at the same time.
@@ -111,6 +117,9 @@ package struct RecordingReplay: Sendable {
         self.horizon = horizon
         isConditionedOnPings = beginning != nil
         self.predictions = predictions
+        downtime = RecordingReplay.downtime(recording, names, implied, origin: origin, horizon: horizon)
+        predictedDowntime = Prediction(times: outcomes.map(\.downtime), runCount: runs.count)
+        predictedWorstShardDowntime = Prediction(times: outcomes.map(\.worstShardDowntime), runCount: runs.count)
         findings = seen.map { ComparedViewChange($0, predictions[$0.viewChange], &rng) }
         stages = Stage.allCases.map { stage in
             ComparedStage(stage, stage.time(in: seen, victims: victims), predictions[stage], until: horizon, &rng)
@@ -124,6 +133,15 @@ package struct RecordingReplay: Sendable {
         misfit = predictions.misfit(of: seen, horizon: horizon)
         self.simulation = simulation
         self.seen = seen
+    }
+
+    /// The downtime from the fault to the horizon. A network fault has no known start or end, so all of it counts.
+    private static func downtime(
+        _ recording: Recording, _ names: [NodeName], _ implied: ImpliedScenario, origin: Int64, horizon: Int64
+    ) -> RecordedDowntime {
+        let period: ClosedRange<Int64> =
+            implied.networkFault == nil ? origin...(origin + horizon / 1000) : 0...max(0, recording.end)
+        return RecordedDowntime(recording, names: names, implied, during: period)
     }
 
     /// The first observation that contradicts the notes or the protocol.
@@ -194,6 +212,23 @@ package struct RecordingReplay: Sendable {
 
     /// Whether the simulation can repeat all recorded actions.
     package var isRepeatable: Bool { scenario.obstacles.isEmpty }
+
+    /// The only faults are silences that were replayed as freezes, and the servers may have been running: they came
+    /// back, or their peers went on hearing them for longer than in any run. A host that has crashed does neither.
+    var mayBeNetworkFault: Bool {
+        let faults = scenario.steps.map(\.action).filter(\.makesUnavailable)
+        // A node timeout from `--set` is the likelier cause of a mismatch.
+        guard scenario.isInferred, reconstruction.nodeTimeoutSource != .set, !faults.isEmpty,
+            !faults.contains(where: \.endsProcess)
+        else { return false }
+        if faults.contains(where: { $0.duration != nil }) || stages[Stage.cleared.rawValue].wasReached { return true }
+        return [Stage.firstSuspected, .lastSuspected, .failed].contains { stage in
+            let compared = stages[stage.rawValue]
+            guard let latest = compared.prediction.times.last else { return false }
+            guard let after = compared.after else { return compared.share >= 0.999 }
+            return after > latest
+        }
+    }
 
     /// The first view change that no run had.
     package var firstUnpredicted: ComparedViewChange? {

@@ -28,8 +28,7 @@ extension RecordingReplay {
     package var actionDescriptions: [String] {
         scenario.steps.map { step in
             let targets = step.targets.map { node in
-                let role = reconstruction.model.shape.master(of: node) == nil ? "master" : "replica"
-                return "\(role) \(reconstruction.names[node].shortText)"
+                "\(wasMaster(node, before: step) ? "master" : "replica") \(reconstruction.names[node].shortText)"
             }.joined(separator: ", ")
             let durationClause = step.action.duration.map { nanoseconds in
                 ", for \(Phrase.duration(Double(nanoseconds)))"
@@ -40,6 +39,17 @@ extension RecordingReplay {
             let seconds = Digits.fixed(microseconds / 1e6, 3)
             return "\(seconds) s: \(targets) \(step.action.displayName)\(durationClause ?? "")"
         }
+    }
+
+    private func wasMaster(_ node: Int, before step: ImpliedScenario.Step) -> Bool {
+        let time = step.middle.microsecondsLater(than: scenario.steps[0].middle) * 1000
+        let lastChange = seen.last { seen in
+            let change = seen.viewChange
+            return change.observer == node && change.subject == node && seen.before < time
+                && (change.kind == .promoted || change.kind == .demoted)
+        }
+        guard let lastChange else { return reconstruction.model.shape.master(of: node) == nil }
+        return lastChange.viewChange.kind == .promoted
     }
 
     /// The stages that were reached, or that half of the runs reach.

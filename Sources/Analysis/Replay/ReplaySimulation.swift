@@ -33,11 +33,19 @@ package struct ReplaySimulation: Sendable {
         self.seed = seed
     }
 
-    /// Returns the view changes of runs 0..<count, simulated on at most `jobs` threads. The result does not depend on
+    /// The part of a run that a recording can be compared with.
+    package struct Run: Sendable {
+        let seen: [Seen]
+        /// The downtime of any shard, and of the one that was down longest, ns.
+        let downtime: Int64
+        let worstShardDowntime: Int64
+    }
+
+    /// Returns the runs 0..<count, simulated on at most `jobs` threads. The result does not depend on
     /// `jobs`. If `shouldStop` becomes true, only the first runs are returned.
     package func run(
         runCount count: Int, jobs: Int, shouldStop: @escaping @Sendable () -> Bool = { false }
-    ) -> [[Seen]] {
+    ) -> [Run] {
         let warmUps = SharedWarmUps()
         return ThreadPool(size: jobs).map(0..<count, shouldStop: shouldStop) {
             let simulation = ClusterSimulation(model: model, scenario: scenario, seed: seed, warmUps: warmUps)
@@ -45,8 +53,10 @@ package struct ReplaySimulation: Sendable {
             return simulation
         } body: { simulation, index in
             // Every poll delays a server's next tick a little, so polling starts when the recorder's did.
-            _ = simulation.watch(index, lead: beginning?.lead ?? 0, askedEvery: polling.views)
-            return ReplaySimulation.seen(simulation, index, names: names, polling: polling, blindSpots)
+            let outcome = simulation.watch(index, lead: beginning?.lead ?? 0, askedEvery: polling.views)
+            return Run(
+                seen: ReplaySimulation.seen(simulation, index, names: names, polling: polling, blindSpots),
+                downtime: outcome.anySlotUnserved, worstShardDowntime: outcome.worstSlotUnserved)
         }
     }
 

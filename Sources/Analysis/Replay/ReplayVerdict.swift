@@ -34,18 +34,34 @@ package struct Judgement: Sendable {
 
     package init(_ replays: [RecordingReplay], _ agreement: Agreement) {
         let usable = replays.filter(\.isRepeatable)
-        var reasons = Judgement.protocolViolations(usable)
-        reasons += Judgement.outliers(usable)
-        if reasons.isEmpty, usable.count < Judgement.several { reasons += Judgement.outlierRecordings(usable) }
-        if usable.count >= Judgement.several, usable.count == replays.count { reasons += Judgement.shifts(agreement) }
-        if !reasons.isEmpty {
+        let mismatches = Judgement.mismatches(replays, agreement)
+        // A silence was replayed as a freeze. If that does not fit, it may as well have been a network fault.
+        let certain = replays.filter { !$0.mayBeNetworkFault }
+        let proven = certain.count == replays.count ? mismatches : Judgement.mismatches(certain, Agreement(certain))
+        if !mismatches.isEmpty, !proven.isEmpty {
             verdict = .disagrees
-            self.reasons = reasons
-            return
+            reasons = mismatches
+        } else if !mismatches.isEmpty {
+            verdict = .tooLittleData
+            reasons = [Judgement.unexplainedSilence] + mismatches.map { "compared with a freeze: \($0)" }
+        } else {
+            let shortcomings = Judgement.shortcomings(replays, usable)
+            verdict = shortcomings.isEmpty ? .agrees : .tooLittleData
+            reasons = shortcomings.isEmpty ? [Judgement.agreementSummary(usable, agreement)] : shortcomings
         }
-        let shortcomings = Judgement.shortcomings(replays, usable)
-        verdict = shortcomings.isEmpty ? .agrees : .tooLittleData
-        self.reasons = shortcomings.isEmpty ? [Judgement.agreementSummary(usable, agreement)] : shortcomings
+    }
+
+    private static let unexplainedSilence: String =
+        "the fault is unexplained: a server stopped answering, but nothing shows that its process ended, and a freeze "
+        + "does not fit. Packet loss, a blocked port or a cut can look like this"
+
+    /// The reasons for a disagreement, clearest first.
+    private static func mismatches(_ replays: [RecordingReplay], _ agreement: Agreement) -> [String] {
+        let usable = replays.filter(\.isRepeatable)
+        var reasons = protocolViolations(usable) + outliers(usable)
+        if reasons.isEmpty, usable.count < several { reasons += outlierRecordings(usable) }
+        if usable.count >= several, usable.count == replays.count { reasons += shifts(agreement) }
+        return reasons
     }
 
     /// One sentence about the first violation of the protocol's rules; empty if there is none.
@@ -166,9 +182,14 @@ package struct Judgement: Sendable {
     /// The reasons why the data is too little for a verdict; empty if it is enough.
     private static func shortcomings(_ replays: [RecordingReplay], _ usable: [RecordingReplay]) -> [String] {
         if replays.isEmpty { return ["there is no recording"] }
-        if usable.isEmpty { return replays.flatMap(\.scenario.obstacles) }
+        if usable.isEmpty || replays.contains(where: { $0.scenario.networkFault != nil }) {
+            return obstacles(replays)
+        }
         if usable.allSatisfy({ $0.scenario.steps.isEmpty && $0.seen.isEmpty }) {
-            return ["nothing was done to the cluster, and nothing happened to it"]
+            return [
+                "the recorder saw no fault. It can't see light packet loss, or a fault that spares both its own "
+                    + "connections and the cluster bus"
+            ]
         }
         let comparableCount = usable.reduce(0) { $0 + $1.findings.count { $0.rank != nil } }
         if comparableCount < minTransitions {
@@ -181,6 +202,14 @@ package struct Judgement: Sendable {
             return ["a single recording needs at least \(minRuns) runs"]
         }
         return []
+    }
+
+    /// The obstacles of the first recordings that have any. The pages list those of each recording.
+    private static func obstacles(_ replays: [RecordingReplay]) -> [String] {
+        let unrepeatable = replays.filter { !$0.isRepeatable }
+        let first = unrepeatable.prefix(several - 1).flatMap(\.scenario.obstacles)
+        guard replays.count > 1 else { return first }
+        return ["\(unrepeatable.count) of \(replays.count) recordings can't be replayed"] + first
     }
 
     private static func agreementSummary(_ replays: [RecordingReplay], _ agreement: Agreement) -> String {
@@ -213,19 +242,7 @@ package struct Judgement: Sendable {
 
 extension RecordingReplay {
     /// A view change in words, with node IDs.
-    package func sentence(_ viewChange: ViewChange) -> String {
-        let observer = reconstruction.names[viewChange.observer].shortText
-        let subject = reconstruction.names[viewChange.subject].shortText
-        return switch viewChange.kind {
-        case .stateDown, .stateUp: "\(observer) \(viewChange.kind.phrase)"
-        case .follows: "\(observer) sees \(subject) follow another master"
-        case .failed: "\(observer) marks \(subject) as failed"
-        case .suspected: "\(observer) suspects \(subject)"
-        case .promoted: "\(observer) sees \(subject) as a master"
-        case .demoted: "\(observer) sees \(subject) as a replica"
-        case .cleared, .moved: "\(observer) \(viewChange.kind.phrase) \(subject)"
-        }
-    }
+    package func sentence(_ viewChange: ViewChange) -> String { viewChange.sentence(reconstruction.names) }
 }
 
 /// Formats ns as seconds with three decimals.

@@ -5,12 +5,11 @@ import RedisCluster
 struct UnnotedCommands {
     private(set) var obstacles: [String] = []
 
-    init(_ recording: Recording, names: [NodeName], uptime: RecordedUptime, nodeTimeout: Milliseconds) {
-        if let node = Self.cutOff(recording, names, uptime, nodeTimeout) {
+    init(_ recording: Recording, names: [NodeName], uptime: RecordedUptime) {
+        if let (first, second) = Self.introducedPair(recording, names, uptime) {
             obstacles.append(
-                "\(node.shortText) was suspected though it kept answering: the servers were partitioned or "
-                    + "overloaded, which can't be replayed without a note of the time"
-            )
+                "\(first.shortText) and \(second.shortText) got new addresses together, and found each other through "
+                    + "CLUSTER MEET or a start script, whose time the recorder can't see")
         }
         if let master = Self.reshardedMaster(recording) {
             obstacles.append("slots were moved to or from \(master.shortText), which can't be replayed")
@@ -20,29 +19,32 @@ struct UnnotedCommands {
         }
     }
 
-    /// The first node that others flagged as failing although neither it nor they had been silent.
-    private static func cutOff(
-        _ recording: Recording, _ names: [NodeName], _ uptime: RecordedUptime, _ nodeTimeout: Milliseconds
-    ) -> NodeName? {
-        let numbers = names.numbersByName
-        // A silence explains a PFAIL up to a node timeout and 2 s later, in µs. The cap prevents an overflow.
-        let tolerance = min(nodeTimeout, 1 << 30) * 1000 + 2_000_000
-        // The pairs [observer, subject] whose last line had no failure flag.
-        var wasHealthy = Set<[Int]>()
-        var answering = Set<Int>()
-        for (observerName, interval, line) in recording.shownLines where observerName != line.id {
-            guard let observer = numbers[observerName], let subject = numbers[line.id] else { continue }
-            answering.insert(observer)
-            guard line.flags.has(.failing) else {
-                wasHealthy.insert([observer, subject])
-                continue
+    /// The first two servers that moved at the same time, and did not learn each other's address from gossip. Gossip
+    /// corrects only the address of a node that is flagged as failing, and needs a server that knows both addresses.
+    private static func introducedPair(
+        _ recording: Recording, _ names: [NodeName], _ uptime: RecordedUptime
+    ) -> (NodeName, NodeName)? {
+        let moves = uptime.silences.filter(\.hasNewAddress)
+        guard moves.count > 1 else { return nil }
+        let lines = recording.shownLines
+        for move in moves {
+            let others = moves.filter { $0.node != move.node && $0.overlaps(move) }
+            let haveAllMoved = Set(others.map(\.node)).count == names.count - 1
+            for other in others {
+                let pair = [names[move.node], names[other.node]]
+                var addresses: [NodeName: String] = [:]
+                var wasFlagged = false
+                for (observer, interval, line) in lines
+                where observer != line.id && pair.contains(observer) && pair.contains(line.id) {
+                    let earlier = addresses.updateValue(line.address.ip, forKey: observer)
+                    guard interval.before > max(move.begins.before, other.begins.before) else { continue }
+                    if let earlier, earlier != line.address.ip {
+                        if haveAllMoved || !wasFlagged { return (pair[0], pair[1]) }
+                        break
+                    }
+                    wasFlagged = wasFlagged || line.flags.has(.failing)
+                }
             }
-            guard wasHealthy.remove([observer, subject]) != nil, answering.contains(subject) else { continue }
-            let isExplained = uptime.silences.contains { silence in
-                (silence.node == observer || silence.node == subject) && silence.begins.after <= interval.before
-                    && (silence.ends?.before ?? .max) >= interval.after - tolerance
-            }
-            if !isExplained { return line.id }
         }
         return nil
     }

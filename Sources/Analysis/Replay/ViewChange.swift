@@ -47,6 +47,21 @@ package struct ViewChange: Sendable, Hashable, Comparable {
         }
     }
 
+    /// The change in words. `names` are the node IDs by number.
+    func sentence(_ names: [NodeName]) -> String {
+        let observer = names[observer].shortText
+        let subject = names[subject].shortText
+        return switch kind {
+        case .stateDown, .stateUp: "\(observer) \(kind.phrase)"
+        case .follows: "\(observer) sees \(subject) follow another master"
+        case .failed: "\(observer) marks \(subject) as failed"
+        case .suspected: "\(observer) suspects \(subject)"
+        case .promoted: "\(observer) sees \(subject) as a master"
+        case .demoted: "\(observer) sees \(subject) as a replica"
+        case .cleared, .moved: "\(observer) \(kind.phrase) \(subject)"
+        }
+    }
+
     package static func < (a: ViewChange, b: ViewChange) -> Bool {
         (a.kind.rawValue, a.subject, a.observer, a.occurrence) < (b.kind.rawValue, b.subject, b.observer, b.occurrence)
     }
@@ -145,7 +160,8 @@ struct ViewChangeCollector {
         var line = line
         if observer != subject, line.isStaleClaim(after: earlier) { line.keepRole(of: earlier) }
         lastLines[observer * count + subject] = line
-        for aspect in Aspect.allCases {
+        // A server lists itself at a new address only if it announces it or gets a MEET. Its peers don't use that line.
+        for aspect in Aspect.allCases where aspect != .address || observer != subject {
             guard let kind = aspect.kind(from: earlier, to: line) else { continue }
             add(kind, observer, subject, time(aspect), shown: shown(kind))
         }

@@ -37,11 +37,10 @@ package struct IncidentSummary: Sendable, Equatable {
         failovers = history.elections + history.manualFailovers
     }
 
-    /// - Parameters:
-    ///   - forecast: the forecast range for the first promotion of a replica, in seconds after the fault.
-    ///   - agrees: the replay found that the servers' transitions agree with the simulation.
-    package func sentence(forecast: (low: Double, high: Double)?, agrees: Bool = false) -> String {
-        guard let worst = outages.first else { return "no shard was seen to refuse writes" }
+    /// - Parameter forecast: the forecast range for the downtime of the shard that is down longest, in seconds.
+    package func sentence(forecast: (low: Double, high: Double)?) -> String {
+        let forecastClause = forecast.map { ", forecast \(Self.tenths($0.low)) to \(Self.tenths($0.high)) s" } ?? ""
+        guard let worst = outages.first else { return "no shard was seen to refuse writes" + forecastClause }
         func seconds(_ microseconds: Int64) -> String { IncidentSummary.tenths(Double(microseconds) / 1e6) }
         let shortest = worst.length - worst.margin
         let longest = worst.length + worst.margin
@@ -51,15 +50,7 @@ package struct IncidentSummary: Sendable, Equatable {
         var text = "shard \(worst.shard): \(length) s without writes"
         if !isOver { text += " so far" }
         if let error = worst.error { text += " (\(error.rawValue))" }
-        if let forecast {
-            // With several faults in one incident, the first promotion says nothing about the total downtime.
-            let overlaps = Double(shortest) / 1e6 <= forecast.high && Double(longest) / 1e6 >= forecast.low
-            if agrees, !overlaps {
-                text += "; the servers' transitions were compared with the forecast, but this total was not"
-            } else {
-                text += ", forecast \(Self.tenths(forecast.low)) to \(Self.tenths(forecast.high)) s"
-            }
-        }
+        text += forecastClause
         guard outages.count > 1 else { return text }
         let others = outages.count == 2 ? "another shard" : "\(outages.count - 1) other shards"
         return text + "; \(others): up to \(seconds(outages[1].length)) s"

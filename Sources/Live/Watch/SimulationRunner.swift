@@ -209,8 +209,7 @@ final class SimulationRunner: Sendable {
                 accepting: [0, 2, 3], limits: .short)
             let replay = SavedResultFile(stem + ".json")
             if let word = replay?["verdict"].text, ["agrees", "disagrees"].contains(word) { verdict.word = word }
-            verdict.sentence =
-                summary?.sentence(forecast: Self.predictedPromotion(in: replay), agrees: verdict.word == "agrees") ?? ""
+            verdict.sentence = summary?.sentence(forecast: Self.predictedDowntime(in: replay)) ?? ""
             if verdict.word == "undecided" {
                 verdict.sentence +=
                     "; " + (replay?["reasons"].list.first?.text ?? "there is too little data to compare")
@@ -229,13 +228,11 @@ final class SimulationRunner: Sendable {
         listener.verdict(verdict)
     }
 
-    /// The 5th and 95th percentiles of the forecast time to a replica's promotion, in seconds after the fault; nil if
-    /// the recording shows no promotion.
-    private static func predictedPromotion(in replay: SavedResultFile?) -> (low: Double, high: Double)? {
-        let stages = replay?["recordings"].list.first?["stages"].list ?? []
-        guard let stage = stages.first(where: { $0["stage"].text == "promoted" }), stage["before"].number != nil,
-            let low = stage["predicted"]["p5"].number, let high = stage["predicted"]["p95"].number
-        else { return nil }
+    /// The 5th and 95th percentiles of the forecast downtime of the shard that is down longest, in seconds; nil if the
+    /// recording can't be replayed.
+    private static func predictedDowntime(in replay: SavedResultFile?) -> (low: Double, high: Double)? {
+        let forecast = replay?["recordings"].list.first?["downtime"]["predictedForWorstShard"]
+        guard let low = forecast?["p5"].number, let high = forecast?["p95"].number else { return nil }
         return (low / 1000, high / 1000)
     }
 

@@ -17,6 +17,7 @@ package struct RecordedScene {
     /// On the recording's clock, in µs.
     private let faultTime: Int64
     private let horizon: Int64
+    private let downtime: RecordedDowntime
     /// The injected faults, in words.
     private let actions: [(time: Int64, text: String)]
 
@@ -36,6 +37,7 @@ package struct RecordedScene {
         let origin = replay.scenario.steps.first?.middle ?? replay.reconstruction.begins
         faultTime = origin
         horizon = replay.horizon
+        downtime = replay.downtime
         let servers = RecordedServer.all(of: recording, names)
         self.servers = servers
         actions = replay.scenario.steps.map { step in
@@ -102,7 +104,7 @@ package struct RecordedScene {
             addChange(.clusterState(server: name(observer), state), at: time)
             addStoryEvent(time, observer, "changes to cluster_state:\(state.rawValue)", [])
         }
-        for reply in service.replies(views, at: time) {
+        for reply in service.replies(views) {
             addChange(.slots(reply.slots, master: reply.master.map(name), reply: reply.text), at: time)
         }
     }
@@ -154,19 +156,17 @@ package struct RecordedScene {
                 isOk: service.isOk[server],
                 naming: name)
         }
-        let beforeFault: Int64 = -1
-        initialSlots = service.replies(views, at: beforeFault).map { reply in
+        initialSlots = service.replies(views).map { reply in
             ReplayResult.SlotRange(
                 shard: reply.shard, slots: reply.slots, master: reply.master.map(name), clients: reply.text)
         }
     }
 
     package var timeline: ReplayResult.Timeline {
-        let (unserved, isServed) = service.unserved(until: horizon)
         let workers = Set(servers.map(\.worker)).sorted { $0.precedesNumerically($1) }
         // Sorting is stable, so events of one moment keep their order.
         return ReplayResult.Timeline(
-            horizon: horizon.inMilliseconds, recovered: isServed, anySlotUnserved: unserved.inMilliseconds,
+            horizon: horizon.inMilliseconds, recovered: downtime.isOver, anySlotUnserved: downtime.total.inMilliseconds,
             promotions: service.owners.count, before: initialLines,
             machines: workers.map { Scene.Machine(name: $0, zone: nil, kind: nil) }, servers: initialServers,
             slots: initialSlots, story: story.sorted { $0.time < $1.time },

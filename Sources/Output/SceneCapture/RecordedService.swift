@@ -25,10 +25,6 @@ struct RecordedService {
     /// Each shard's slots and initial master.
     private let shards: [(shard: Int, owner: Int, slots: String)]
     private var previousReplies: [Reply] = []
-    /// In ns after the fault; nil while all slots accept writes.
-    private var unservedSince: Int64?
-    /// The total length of the outages that have ended, in ns.
-    private var endedDowntime: Int64 = 0
 
     init(_ model: SystemModel) {
         states = Array(repeating: .answers, count: model.shape.nodes)
@@ -42,21 +38,13 @@ struct RecordedService {
     }
 
     /// The replies for all slot ranges at first, and afterwards for those whose reply has changed.
-    /// It also updates the total downtime, so calls must be in chronological order.
-    mutating func replies(_ views: SceneViews, at time: Int64) -> [Reply] {
+    mutating func replies(_ views: SceneViews) -> [Reply] {
         let current = shards.map { part in reply(part, views) }
         let changedIndices = current.indices.filter { index in
             !previousReplies.indices.contains(index) || previousReplies[index] != current[index]
         }
         let changed = changedIndices.map { current[$0] }
         previousReplies = current
-        let isServed = current.allSatisfy { $0.master != nil }
-        if isServed, let since = unservedSince {
-            endedDowntime += time - since
-            unservedSince = nil
-        } else if !isServed, unservedSince == nil {
-            unservedSince = max(0, time)
-        }
         return changed
     }
 
@@ -71,12 +59,6 @@ struct RecordedService {
             case .answers: views.isMaster[owner] ? "OK" : "MOVED"
             }
         return Reply(shard: part.shard, slots: part.slots, master: text == "OK" ? owner : nil, text: text)
-    }
-
-    /// How long any slot was down, and whether all slots are served at the end.
-    func unserved(until end: Int64) -> (time: Int64, isServed: Bool) {
-        guard let unservedSince else { return (endedDowntime, true) }
-        return (endedDowntime + max(0, end - unservedSince), false)
     }
 
     static func sceneState(_ state: ObservedSilence.Kind) -> Scene.ServerState {

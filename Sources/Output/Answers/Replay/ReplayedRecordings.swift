@@ -9,6 +9,7 @@ extension ReplayedRecording {
     init(path: String, _ replay: RecordingReplay) {
         let reconstruction = replay.reconstruction
         let model = reconstruction.model
+        let scenario = replay.scenario
         let timeoutSource: TimeoutSource =
             switch reconstruction.nodeTimeoutSource {
             case .told: .told
@@ -28,7 +29,7 @@ extension ReplayedRecording {
             nodeTimeout: Int(model.conf.nodeTimeout), nodeTimeoutSource: timeoutSource,
             noted: !replay.scenario.isInferred,
             done: replay.actionDescriptions, victims: replay.victims.map { reconstruction.names[$0].text },
-            caveats: reconstruction.caveats + replay.scenario.gaps + replay.scenario.obstacles,
+            caveats: reconstruction.caveats + scenario.timingCaveats + scenario.gaps + scenario.obstacles,
             repeatable: replay.isRepeatable, pingsKnown: replay.isConditionedOnPings,
             horizon: replay.horizon.inMilliseconds,
             lateness: replay.lateness.inMilliseconds, replications: replay.predictions.runCount,
@@ -39,7 +40,19 @@ extension ReplayedRecording {
             occurrenceSurprise: replay.occurrenceSurprise.finite(decimals: 6),
             missing: replay.missing.map(replay.sentence),
             stages: replay.likelyStages.map(Self.stage),
-            transitions: replay.findings.map { Self.transition($0, of: replay) })
+            transitions: replay.findings.map { Self.transition($0, of: replay) },
+            networkFault: scenario.networkFault?.kind.rawValue, downtime: Self.downtime(of: replay))
+    }
+
+    private static func downtime(of replay: RecordingReplay) -> Downtime {
+        let measured = replay.downtime
+        var downtime = Downtime(
+            measured: measured.total.inMilliseconds, margin: measured.margin.inMilliseconds, ended: measured.isOver)
+        if replay.isRepeatable {
+            downtime.predicted = replay.predictedDowntime.inResults
+            downtime.predictedForWorstShard = replay.predictedWorstShardDowntime.inResults
+        }
+        return downtime
     }
 
     private static func stage(_ stage: RecordingReplay.ComparedStage) -> Stage {

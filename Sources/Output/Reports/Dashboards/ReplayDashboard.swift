@@ -11,17 +11,20 @@ struct ReplayDashboard {
 
     private var headline: ReplayHeadline? { ReplayHeadline(result) }
 
+    private var wasCompared: Bool { result.recordings.contains { $0.repeatable != false } }
+
     var dashboard: Dashboard {
         let modelCheck = result.modelCheck.map(ModelCheckText.init)
         let effect = ReplayHeadline.effectOfDifferences(in: result)
         var tone = agreement.tone
         // The first sentence becomes the verdict. If the model differs from the recorded cluster, that comes first.
-        var sentences: [String] = [headline?.text, agreement.verdict].compactMap(\.self)
-        var cards = [stagesCard, transitionsCard]
+        let times: [String] = [DowntimeHeadline(result)?.text, headline?.text].compactMap(\.self)
+        var sentences = result.isUndecidedByNetworkFault ? [agreement.verdict] + times : times + [agreement.verdict]
+        var cards = wasCompared ? [stagesCard, transitionsCard] : []
         if let modelCheck, modelCheck.differs {
             tone = max(tone, .warn)
             let problem = result.verdict == .agrees ? nil : agreement.verdict
-            sentences = [modelCheck.heading, headline?.text, problem].compactMap(\.self)
+            sentences = [modelCheck.heading] + times + [problem].compactMap(\.self)
             cards.insert(modelCheck.card(effect: [effect]), at: 0)
         } else if let modelCheck {
             cards.append(modelCheck.card(effect: []))
@@ -44,15 +47,22 @@ struct ReplayDashboard {
         return switch result.verdict {
         case .agrees: (result.unreadable > 0 ? .unknown : .ok, "The simulation agrees with \(recordings)")
         case .disagrees: (.down, "The simulation disagrees with \(recordings)")
+        case .tooLittleData where result.isUndecidedByNetworkFault: (.unknown, "A network fault can't be replayed")
         case .tooLittleData: (.unknown, "There is too little data to say whether the simulation agrees")
         }
     }
 
+    private var downtimeTiles: [Tile] {
+        guard let downtime = DowntimeHeadline(result) else { return [] }
+        let forecast = downtime.forecast.map { Tile($0.medianText, "forecast \(downtime.subject)") }
+        return [Tile(downtime.measuredText, "measured \(downtime.subject)"), forecast].compactMap(\.self)
+    }
+
     private var timeTiles: [Tile] {
-        guard let headline else { return [] }
+        guard let headline else { return downtimeTiles }
         let measured = Tile(headline.measuredText, "measured \(headline.subject)")
         guard let modelForecast = headline.modelForecast else {
-            return [measured, Tile(headline.forecast.medianText, "forecast")]
+            return downtimeTiles.isEmpty ? [measured, Tile(headline.forecast.medianText, "forecast")] : downtimeTiles
         }
         return [measured, Tile(modelForecast.medianText, "forecast of the model as written", .warn)]
     }
@@ -60,6 +70,7 @@ struct ReplayDashboard {
     private func tiles(_ tone: Tone) -> [Tile] {
         let passingTone: Tone = tone == .ok ? .ok : .neutral
         var tiles = timeTiles
+        guard wasCompared else { return tiles }
         if let band = result.bands.first(where: { $0.nominal == 0.9 }), let covered = band.covered {
             let meaning = "of \(Phrase.count(band.count, "transition")) are in their 90 % range"
             tiles.append(Tile(Phrase.percent(covered), meaning, passingTone))

@@ -8,12 +8,14 @@ struct RecordedCase {
     let isOnDashboard: Bool
 
     var sections: [Report.Section] {
-        let actions = recording.done
+        // The silences of a network fault are not actions.
+        let hasOnlySymptoms = recording.networkFault != nil && !recording.noted
+        let actions = hasOnlySymptoms ? [] : recording.done
         let typedCommands = (recording.typed ?? []).map { "typed at \(Amounts.duration($0.time)): \($0.text)" }
         let origin = recording.noted ? "Recorded actions:" : "Actions inferred from the servers:"
-        let actionsHeading = actions.isEmpty ? "No actions were taken." : origin
+        let actionsHeading = actions.isEmpty ? "No crash, freeze or command was recognised." : origin
         let notes =
-            recording.caveats.map { "Note: \($0)." } + [initialStateNote, matchNote].compactMap(\.self)
+            recording.caveats.map { "Note: \($0)." } + [downtimeNote, initialStateNote, matchNote].compactMap(\.self)
         let lines = [clusterDescription, actionsHeading] + (actions + typedCommands).map { "  \($0)" } + notes
         return [
             Report.Section(recording.path, lines.map { .line($0) }),
@@ -40,8 +42,16 @@ struct RecordedCase {
         }
     }
 
+    /// The opening of the page has the downtime of a single recording.
+    private var downtimeNote: String? {
+        guard !isOnDashboard, let downtime = recording.downtime else { return nil }
+        let measured = DowntimeHeadline.text(downtime.measured, margin: downtime.margin, hasEnded: downtime.ended)
+        return "Downtime: measured \(measured)\(downtime.predicted.map { ", forecast \($0.text)" } ?? "")."
+    }
+
     private var initialStateNote: String? {
-        recording.pingsKnown
+        guard isRepeatable else { return nil }
+        return recording.pingsKnown
             ? "Runs start with the ping ages from the first CLUSTER NODES replies."
             : "Runs start at a random moment between pings."
     }
@@ -63,7 +73,7 @@ struct RecordedCase {
 
     private struct Stage {
         var name: String
-        /// In seconds after the fault; nil if the stage was not seen.
+        /// In seconds after the fault; nil if the stage was not seen, or its time is imprecise.
         var observed: Double?
         /// The median, p5 and p95, in seconds.
         var predicted: Chart.Bar?
@@ -82,9 +92,11 @@ struct RecordedCase {
         if let p5 = predicted.p5, let p50 = predicted.p50, let p95 = predicted.p95 {
             bar = Chart.Bar(at: 0, value: p50 / 1e3, low: p5 / 1e3, high: p95 / 1e3)
         }
+        var observedText = observed.map(Amounts.duration) ?? "not seen"
+        if timing.isImprecise, let latest = timing.before { observedText = "by \(Amounts.duration(latest))" }
         return Stage(
-            name: name, observed: observed.map { $0 / 1e3 }, predicted: bar,
-            cells: [name, observed.map(Amounts.duration) ?? "not seen"]
+            name: name, observed: timing.isImprecise ? nil : observed.map { $0 / 1e3 }, predicted: bar,
+            cells: [name, observedText]
                 + quantiles.map { $0.map(Amounts.duration) ?? "-" }
                 + [timing.rank, predicted.share].map { $0.map(Phrase.percent) ?? "-" })
     }

@@ -9,12 +9,14 @@ struct ReplayHeadline {
     private let measured: Double
     let forecast: ReplayedRecording.Prediction
 
-    /// The main stage is the promotion, or else the last one reached. Nil if none was reached.
+    /// The main stage is the promotion, or else the last one reached. Nil if none was reached at a known time.
     init?(_ result: ReplayResult) {
         let reached = result.stages.filter { $0.reached > 0 }
         guard let stage = reached.first(where: { $0.stage == "promoted" }) ?? reached.last else { return nil }
         let timings = result.recordings.filter { $0.repeatable != false }.flatMap(\.stages)
             .filter { $0.stage == stage.stage }.map(\.timing)
+        // The time since a command that the recorder did not see is mostly an estimate.
+        guard !timings.allSatisfy(\.isImprecise) else { return nil }
         let observed = timings.compactMap(\.observed)
         // The figures must be those of the table, which shows either the one recording or the stage's medians.
         let stageMedian = result.recordings.count == 1 ? nil : stage.observedMedian
@@ -38,9 +40,7 @@ struct ReplayHeadline {
 
     /// "Time to promotion: measured 8.8 s, forecast 8.1 s (6.9 to 9.0)"
     var text: String {
-        let check = result.modelCheck.map(ModelCheckText.init)
-        let basis = check.flatMap { $0.differs ? " with \($0.replayedSettings)" : nil } ?? ""
-        return "\(subject.capitalizedFirst): measured \(measuredText), forecast \(forecast.text)\(basis)"
+        "\(subject.capitalizedFirst): measured \(measuredText), forecast \(forecast.text)\(result.basisOfForecast)"
     }
 
     /// The same stage in the model as it is written, if that differs from the cluster.
@@ -60,6 +60,63 @@ struct ReplayHeadline {
         let runs = forecast.share.flatMap { $0 < 0.95 ? " in \(Phrase.percent($0)) of runs" : nil } ?? ""
         return "As written, the model forecasts a \(headline.subject) of \(forecast.text)\(runs); \(measured)"
     }
+}
+
+/// The measured downtime of a replay, beside its forecast. Several recordings are represented by medians.
+struct DowntimeHeadline {
+    let subject: String
+    let measuredText: String
+    /// Nil if no recording can be replayed.
+    let forecast: ReplayedRecording.Prediction?
+    /// The rest of the sentence.
+    private let remark: String
+
+    /// Nil for a result that was saved without downtimes.
+    init?(_ result: ReplayResult) {
+        let all = result.recordings.compactMap(\.downtime)
+        let compared = all.filter { $0.predicted != nil }
+        let downtimes = compared.isEmpty ? all : compared
+        guard let measured = downtimes.map(\.measured).median, let margin = downtimes.map(\.margin).median else {
+            return nil
+        }
+        subject = downtimes.count > 1 ? "median downtime" : "downtime"
+        let hasEnded = downtimes.count(where: \.ended) * 2 > downtimes.count
+        measuredText = Self.text(measured, margin: margin, hasEnded: hasEnded)
+        let forecasts = compared.compactMap(\.predicted)
+        if var forecast = forecasts.first {
+            forecast.p5 = forecasts.compactMap(\.p5).median
+            forecast.p50 = forecasts.compactMap(\.p50).median
+            forecast.p95 = forecasts.compactMap(\.p95).median
+            self.forecast = forecast
+            remark = ", forecast \(forecast.text)\(result.basisOfForecast)"
+        } else {
+            forecast = nil
+            let hasNetworkFault = result.recordings.contains { $0.networkFault != nil }
+            remark = hasNetworkFault ? " by the recorder; clients elsewhere may have had more" : ", without a forecast"
+        }
+    }
+
+    /// A range if polling leaves more than 0.25 s open.
+    static func text(_ measured: Double, margin: Double, hasEnded: Bool) -> String {
+        guard hasEnded else { return "at least \(BriefTime(measured).text)" }
+        guard margin > 250 else { return BriefTime(measured).text }
+        let longest = BriefTime(measured + margin)
+        return "\(longest.number(max(0, measured - margin))) to \(longest.text)"
+    }
+
+    /// "Downtime: measured 8.8 s, forecast 8.1 s (6.9 to 9.0)"
+    var text: String { "\(subject.capitalizedFirst): measured \(measuredText)\(remark)" }
+}
+
+extension ReplayResult {
+    /// Names the settings behind the forecast, if they are not those of the user's model.
+    fileprivate var basisOfForecast: String {
+        guard let check = modelCheck.map(ModelCheckText.init), check.differs else { return "" }
+        return " with \(check.replayedSettings)"
+    }
+
+    /// Some recording shows a network fault that can't be replayed, and no other one disagrees.
+    var isUndecidedByNetworkFault: Bool { verdict == .tooLittleData && recordings.contains { $0.networkFault != nil } }
 }
 
 /// A time in tenths of a second, or in whole ms if it is below a second.
@@ -90,6 +147,12 @@ extension ReplayedRecording.Prediction {
 extension ReplayedRecording.Timing {
     /// The middle of the interval in which it happened, in ms; nil if it did not.
     var observed: Double? { before.map { $0 / 2 + (after ?? $0) / 2 } }
+
+    /// The interval is wider than 0.1 s, and than half of the time itself.
+    var isImprecise: Bool {
+        guard let after, let before else { return false }
+        return before - after > max(100, before / 2)
+    }
 }
 
 extension [Double] {

@@ -53,8 +53,9 @@ struct ReplayPage {
         if showsEach {
             sections += recordings.flatMap { RecordedCase(recording: $0, isOnDashboard: hasOneRecording).sections }
         }
-        if isFile || !showsEach { sections.append(Report.Section("Failover stages", stageBlocks)) }
-        if isFile || !hasOneRecording {
+        let wasCompared = recordings.contains { $0.repeatable != false }
+        if wasCompared, isFile || !showsEach { sections.append(Report.Section("Failover stages", stageBlocks)) }
+        if wasCompared, isFile || !hasOneRecording {
             sections.append(Report.Section("Accuracy of the predicted ranges", coverageBlocks))
         }
         sections.append(isFile ? Report.Section("Recordings", [.table(recordingsTable)]) : outliers)
@@ -96,8 +97,10 @@ struct ReplayPage {
         return [section]
     }
 
-    /// The measured time and the verdict.
-    private var lead: [String] { (ReplayHeadline(result).map { ["\($0.text)."] } ?? []) + [statement] }
+    /// The measured times and the verdict.
+    private var lead: [String] {
+        [DowntimeHeadline(result)?.text, ReplayHeadline(result)?.text].compactMap(\.self).map { "\($0)." } + [statement]
+    }
 
     private var scope: [String] { modelCheck.map { [$0.scope] } ?? [] }
 
@@ -119,6 +122,7 @@ struct ReplayPage {
     /// If the model differs from the cluster, the replay used the cluster's settings. The verdict then says so,
     /// because it does not validate the model.
     private var verdict: String {
+        if result.isUndecidedByNetworkFault { return "undecided" }
         guard let modelCheck, modelCheck.differs else { return result.verdict.rawValue }
         let outcome =
             switch result.verdict {
@@ -278,12 +282,12 @@ struct ReplayPage {
 
     private var recordingsTable: Report.Table {
         Report.Table(
-            header: ["Recording", "Servers", "node timeout", "Actions", "Never simulated", "timing"],
+            header: ["Recording", "Servers", "node timeout", "Actions", "Never simulated", "timing", "downtime"],
             rows: recordings.map { recording in
                 [
                     recording.path, recording.engine, Amounts.setting(Double(recording.nodeTimeout)),
                     recording.done.joined(separator: ", "), ReplayPage.unexpectedEvent(recording) ?? "nothing",
-                    number(recording.timingSurprise),
+                    number(recording.timingSurprise), duration(recording.downtime?.measured),
                 ]
             }, left: [0, 1, 3, 4])
     }

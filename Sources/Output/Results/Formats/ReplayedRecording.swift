@@ -86,6 +86,31 @@ package struct ReplayedRecording: Codable, Sendable {
         }
     }
 
+    /// The total time in which at least one shard accepted no writes.
+    package struct Downtime: Codable, Sendable {
+        /// The time that the recorder measured, in ms.
+        package var measured: Double
+        /// The true time may differ by this much, because each change lies between two polls, in ms.
+        package var margin: Double
+        /// False if a shard still accepted no writes at the end.
+        package var ended: Bool
+        /// The forecast, in ms; nil if the recording can't be replayed.
+        package var predicted: Prediction?
+        /// The forecast for the shard that is down longest, in ms.
+        package var predictedForWorstShard: Prediction?
+
+        package init(
+            measured: Double, margin: Double, ended: Bool, predicted: Prediction? = nil,
+            predictedForWorstShard: Prediction? = nil
+        ) {
+            self.measured = measured
+            self.margin = margin
+            self.ended = ended
+            self.predicted = predicted
+            self.predictedForWorstShard = predictedForWorstShard
+        }
+    }
+
     package struct Stage: Codable, Sendable {
         /// The stage's name.
         package var stage: String
@@ -143,6 +168,11 @@ package struct ReplayedRecording: Codable, Sendable {
     package var caveats: [String]
     /// False if the recording has an action that can't be replayed. It is then not compared.
     package var repeatable: Bool?
+    /// The kind of network fault that kept it from being replayed: `noted`, `intermittent`, `bus`, `dataPort`, `cut` or
+    /// `unexplained`. `caveats` has the evidence.
+    @OmittedIfNil package var networkFault: String?
+    /// The measured downtime and its forecast.
+    @OmittedIfNil package var downtime: Downtime?
     /// True if the runs start with the recorded pings.
     package var pingsKnown: Bool
     /// The time that was compared, in ms.
@@ -173,7 +203,7 @@ package struct ReplayedRecording: Codable, Sendable {
         repeatable: Bool? = nil, pingsKnown: Bool, horizon: Double? = nil, lateness: Double? = nil, replications: Int,
         violation: Violation? = nil, unpredicted: Unpredicted? = nil, typed: [Note]? = nil,
         timingSurprise: Double? = nil, occurrenceSurprise: Double? = nil, missing: [String], stages: [Stage],
-        transitions: [Transition]
+        transitions: [Transition], networkFault: String? = nil, downtime: Downtime? = nil
     ) {
         self.path = path
         self.engine = engine
@@ -198,5 +228,7 @@ package struct ReplayedRecording: Codable, Sendable {
         self.missing = missing
         self.stages = stages
         self.transitions = transitions
+        self.networkFault = networkFault
+        self.downtime = downtime
     }
 }

@@ -1,0 +1,158 @@
+import Recording
+import RedisCluster
+import SystemModel
+
+/// The time in which at least one shard of a recorded cluster accepted no writes, like `Outcome.anySlotUnserved` in a
+/// run.
+///
+/// A server accepts writes to its slots if it answers, has cluster_state:ok, and shows no cause for a write error. The
+/// pause of a manual failover does not show in any reply.
+package struct RecordedDowntime: Sendable {
+    /// In ns.
+    package private(set) var total: Int64 = 0
+    /// The true total may differ by this much, because each change lies between two polls, ns.
+    package private(set) var margin: Int64 = 0
+    /// False if some shard still accepts no writes at the end.
+    package private(set) var isOver = true
+
+    /// - Parameter period: the part of the recording to measure, µs after its start.
+    init(_ recording: Recording, names: [NodeName], _ scenario: ImpliedScenario, during period: ClosedRange<Int64>) {
+        let firstViews = FirstViews(recording)
+        var servers = names.map { ServerWrites(slots: firstViews.line(of: $0)?.slots ?? []) }
+        let firstSlots = servers.flatMap(\.slots).map(\.lowerBound)
+        let changes = WriteChanges(recording, names: names, scenario).all.filter { $0.time <= period.upperBound }
+        var downSince: WriteChange?
+        func add(from start: WriteChange, to end: Int64, margin endMargin: Int64) {
+            let length = end.microsecondsLater(than: max(start.time, period.lowerBound))
+            guard length > 0 else { return }
+            total += length * 1000
+            margin += (start.margin + endMargin) * 1000
+        }
+        for change in changes {
+            servers[change.server].apply(change.kind)
+            let writable = servers.filter(\.acceptsWrites).flatMap(\.slots)
+            let isServed = firstSlots.allSatisfy { slot in writable.contains { $0.contains(slot) } }
+            if isServed, let start = downSince {
+                add(from: start, to: change.time, margin: change.margin)
+                downSince = nil
+            } else if !isServed, downSince == nil {
+                downSince = change
+            }
+        }
+        if let downSince { add(from: downSince, to: period.upperBound, margin: 0) }
+        isOver = downSince == nil
+    }
+}
+
+/// The part of a server's state that decides whether clients can write to it.
+private struct ServerWrites {
+    var slots: [ClosedRange<Int>]
+    /// The number of silences and partitions that it is in.
+    var absences = 0
+    var isStateOk = true
+    var hasWriteError = false
+
+    var acceptsWrites: Bool { absences == 0 && isStateOk && !hasWriteError }
+
+    mutating func apply(_ kind: WriteChange.Kind) {
+        switch kind {
+        case .leaves: absences += 1
+        case .returns: absences -= 1
+        case .owns(let ranges): slots = ranges
+        case .state(let isOk): isStateOk = isOk
+        case .writeError(let isPresent): hasWriteError = isPresent
+        }
+    }
+}
+
+private struct WriteChange {
+    enum Kind {
+        case leaves, returns
+        case owns([ClosedRange<Int>])
+        case state(isOk: Bool)
+        case writeError(isPresent: Bool)
+    }
+
+    let server: Int
+    let kind: Kind
+    /// The middle of the interval in which it happened, and half of its width, µs.
+    let time: Int64
+    let margin: Int64
+
+    init(_ server: Int, _ kind: Kind, _ interval: ObservedInterval) {
+        self.server = server
+        self.kind = kind
+        time = interval.middle
+        margin = max(0, interval.before.microsecondsLater(than: interval.after)) / 2
+    }
+}
+
+/// Collects the changes of a recording that affect writes.
+private struct WriteChanges {
+    private var changes: [WriteChange] = []
+    private let silences: [RecordedUptime.Silence]
+
+    /// In the order of time. The sort is stable, so a server's return follows the changes that it shows on its return.
+    var all: [WriteChange] { changes.sorted { $0.time < $1.time } }
+
+    init(_ recording: Recording, names: [NodeName], _ scenario: ImpliedScenario) {
+        let uptime = scenario.uptime
+        // In a network fault, a server that the recorder can't reach is out of reach for the clients beside it too.
+        silences = uptime.silences.filter { silence in
+            if scenario.networkFault != nil, silence.beganWithTimeout { return true }
+            return !silence.isRecorderFault && !uptime.areAllSilent(during: silence)
+        }
+        let numbers = names.numbersByName
+        for (observer, interval, line) in recording.shownLines {
+            guard let server = numbers[line.id] else { continue }
+            // Its peers report on a server that the recorder can't see.
+            guard
+                observer == line.id || scenario.blindSpots.of(server).contains(where: { $0.contains(interval.before) })
+            else { continue }
+            add(.owns(line.flags.has(.master) ? line.slots : []), of: server, interval)
+        }
+        for case .status(let status) in recording.entries {
+            if let server = numbers[status.observer] { addFields(of: status, server) }
+        }
+        for silence in silences {
+            changes.append(WriteChange(silence.node, .leaves, silence.begins))
+            if let end = silence.ends { changes.append(WriteChange(silence.node, .returns, end)) }
+        }
+        for step in scenario.steps { addPartition(step, serverCount: names.count) }
+    }
+
+    private mutating func addFields(of status: ObservedStatus, _ server: Int) {
+        for field in status.fields {
+            if field.name == "cluster_state" {
+                add(.state(isOk: field.value == "ok"), of: server, status.interval)
+            } else if field.name == WriteError.field {
+                let error = WriteError(rawValue: field.value) ?? .accepted
+                add(.writeError(isPresent: error != .accepted), of: server, status.interval)
+            }
+        }
+    }
+
+    /// A change that a server shows after a silence counts from its return.
+    private mutating func add(_ kind: WriteChange.Kind, of server: Int, _ interval: ObservedInterval) {
+        let spanned = silences.last { silence in
+            guard silence.node == server, let end = silence.ends else { return false }
+            return interval.after <= silence.begins.before && interval.before >= end.after
+        }
+        changes.append(WriteChange(server, kind, spanned?.ends ?? interval))
+    }
+
+    /// The recorder may reach both sides of a noted partition. As in a run, clients are on the larger side, or else on
+    /// that of the first server.
+    private mutating func addPartition(_ step: ImpliedScenario.Step, serverCount: Int) {
+        guard case .partition(_, let duration) = step.action else { return }
+        let others = (0..<serverCount).filter { !step.targets.contains($0) }
+        let targetsHaveClients =
+            step.targets.count > others.count || (step.targets.count == others.count && step.targets.contains(0))
+        for server in targetsHaveClients ? others : step.targets {
+            changes.append(WriteChange(server, .leaves, step.interval))
+            guard let duration else { continue }
+            let (end, overflows) = step.middle.addingReportingOverflow(duration / 1000)
+            if !overflows { changes.append(WriteChange(server, .returns, ObservedInterval(after: end, before: end))) }
+        }
+    }
+}
