@@ -45,10 +45,22 @@ struct BusRestTests {
         #expect(Self.missedChanges(loaded.model, try loaded.scenario(named: "freeze-master", overrides: [])) == 0)
     }
 
+    @Test(
+        "In a larger cluster whose pods wait for their disks",
+        arguments: ["rolling-restart", "drain", "delete-master", "restart-all"], ["redis:7.2", "valkey:9.0"])
+    func podsAway(scenario: String, engine: String) throws {
+        let dump = URL(filePath: #filePath).appending(path: "../../FixedModels/sixteen-pods").standardized
+        let overrides = ["engine=\(engine)"]
+        let loaded = try ModelReader.read(directory: dump.path, overrides: overrides)
+        #expect(Self.missedChanges(loaded.model, try loaded.scenario(named: scenario, overrides: overrides)) == 0)
+    }
+
+    /// Half of the runs have the short rests of a larger cluster.
     private static func missedChanges(_ model: SystemModel, _ scenario: Scenario) -> Int {
         let simulation = ClusterSimulation(model: model, scenario: scenario, seed: 1)
         simulation.skipsIdleGossip = false
-        return (0..<4).reduce(0) { count, run in
+        return (0..<8).reduce(0) { count, run in
+            simulation.takesShortRests = run >= 4
             _ = simulation.replicate(run)
             return count + simulation.sleep.missedChanges
         }

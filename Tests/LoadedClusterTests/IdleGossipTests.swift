@@ -51,6 +51,11 @@ struct IdleGossipTests {
         try compare(.restartAll, BitnamiManifests().model().read().model)
     }
 
+    @Test("The short rests of a larger cluster", arguments: [FaultKind.deletePod, .drain, .rollingRestart])
+    func shortRests(kind: FaultKind) throws {
+        try compare(kind, ScratchModel(copyOf: "sixteen-pods").read().model)
+    }
+
     private func compare(_ kind: FaultKind, _ model: SystemModel) throws {
         let (fast, plain) = (try Sample(kind, model, skips: true), try Sample(kind, model, skips: false))
         let (one, other) = (fast.downtimes, plain.downtimes)

@@ -9,6 +9,12 @@ import SystemModel
 enum Check: Hashable {
     case event(FaultKind)
     case year, findings
+
+    /// Its runs replace several pods, which takes minutes of simulated time.
+    var hasLongRuns: Bool {
+        guard case .event(let kind) = self else { return self == .year }
+        return kind.sumsHandovers || kind == .restartAll
+    }
 }
 
 /// The result of one check of a candidate. A "miss" is a failure to meet the goal, and a "regression" is a result worse
@@ -124,6 +130,15 @@ struct Examiner {
 
     func misses(of candidate: Candidate) throws(Interrupted) -> [Deficit] {
         try grades(of: candidate).compactMap(\.miss)
+    }
+
+    /// A way in which a candidate is worse than the baseline. The checks with long runs are only made if the others
+    /// find none.
+    func anyRegression(of candidate: Candidate) throws(Interrupted) -> Deficit? {
+        for stage in [checks.filter { !$0.hasLongRuns }, checks.filter(\.hasLongRuns)] {
+            if let found = try grades(stage.map { ($0, candidate) }).compactMap(\.regression).first { return found }
+        }
+        return nil
     }
 
     /// Whether an event loses keys that the user accepts, but would rather keep if that costs nothing.

@@ -41,8 +41,7 @@ struct LeftoverCauses {
                 try examiner.deficit(in: $0.check, of: $0.candidate, worseThan: Grade())
             }
             guard deficits[0] == nil else { continue }
-            let regression = try examiner.grades(of: larger).compactMap(\.regression).first
-            return regression.map { .harmful([kind], $0) } ?? .optional(kind)
+            return try examiner.anyRegression(of: larger).map { .harmful([kind], $0) } ?? .optional(kind)
         }
         return nil
     }

@@ -142,9 +142,14 @@ extension OverviewSurvey {
             let reader = options.input.replacing(overrides: overrides).patchReader(
                 of: withEvents.loaded, counts: counts, clients: clients)
             let plan = try Planner(today, goal: request.goal, year: outlook, reader: reader).plan(isBrief: isBrief)
-            let planReport = PlanReport(plan: plan, today: today, reader: reader, conditions: request.conditions)
-            let clientsAfterPlan = ClientForecasts(plan.after, named: clients)
-            let waits = plan.steps.isEmpty ? nil : try clientsAfterPlan.waits(in: .rollingRestart)?.clients
+            // Both restart every pod, which is one long run in a large cluster.
+            let finished = today.effort.finishedResults(
+                of: { PlanReport(plan: plan, today: today, reader: reader, conditions: request.conditions) },
+                and: {
+                    plan.steps.isEmpty
+                        ? nil : try ClientForecasts(plan.after, named: clients).waits(in: .rollingRestart)?.clients
+                })
+            guard let planReport = finished.0, let waits = finished.1 else { throw Interrupted() }
             return { report in
                 report.restartWaitsAfterPlan = waits
                 report.study.add(plan)

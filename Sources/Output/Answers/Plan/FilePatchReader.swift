@@ -32,6 +32,7 @@ final class FilePatchReader: PatchReader {
     private let findingsCache = Memo<String, [Finding]>()
     private let costCache = Memo<[FixActions], RolloutCost?>()
     private let obstacleCache = Memo<FileChange, String?>()
+    private let cachedHomes = Once<[DataDirectory]>()
 
     init(
         _ loaded: LoadedModel, _ rereader: ModelRereader, namedClients: [String] = [],
@@ -45,7 +46,9 @@ final class FilePatchReader: PatchReader {
 
     /// The servers' data directories, and their volumes.
     var homes: [DataDirectory] {
-        loaded.serverDirectories.map { DataDirectory(directory: $0.directory, volume: $0.volume) }
+        cachedHomes.value {
+            loaded.serverDirectories.map { DataDirectory(directory: $0.directory, volume: $0.volume) }
+        }
     }
 
     /// The cluster with more CPU for its servers; nil if there is no such proposal.
