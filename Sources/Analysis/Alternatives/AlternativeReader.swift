@@ -31,8 +31,7 @@ package enum AlternativeReader {
             value = text[equals...].dropFirst().trimmed
             // redis.conf has a `timeout` too, for idle clients. It takes a number without a unit.
             let isNodeTimeout = key == "timeout" && Int(value) == nil
-            let isKnown = Override(text, log: DiagnosticLog()) != nil
-            guard !isKnown || isNodeTimeout || KeySetting.needsTranslation(key, value) else { return nil }
+            guard !Override.isKey(key) || isNodeTimeout || KeySetting.needsTranslation(key, value) else { return nil }
             let meanings = SettingName.meanings(of: key, value: value)
             guard meanings.count == 1 else { return nil }
             name = meanings[0]

@@ -12,6 +12,12 @@ struct LoadScale {
         highest * pow(Self.span, Double(step - Self.steps) / Double(Self.steps))
     }
 
+    /// The last step up to this fraction of the highest load.
+    static func step(at fraction: Double) -> Int {
+        let below = Double(steps) * log(min(1, max(1 / span, fraction))) / log(span)
+        return max(0, steps + Int(below.rounded(.down)))
+    }
+
     /// The load to report when `step` is met and the next step is not.
     func between(_ step: Int) -> Double {
         step == Self.steps ? highest : (load(step) * load(step + 1)).squareRoot()

@@ -97,8 +97,8 @@ struct LoadSimulation {
             outcome.longestFreeze = max(outcome.longestFreeze, end - executedAt)
             if !syncsEveryWrite { nextFlush = end + Self.firstFlushPeriod }
         }
-        for index in 0..<first.arrivals.count { outcome.latency.add(Double(end - first.arrivals[index])) }
-        outcome.requests += first.arrivals.count
+        for index in 0..<first.batchSize { outcome.latency.add(Double(end - first.arrivals[index])) }
+        outcome.requests += first.batchSize
         return end
     }
 

@@ -11,6 +11,8 @@ package struct LoadStudy {
     package let runCount: Int
     /// The most round trips in a run, which bounds its cost.
     package var maxRoundTrips = 1_000_000.0
+    /// The fraction of the saturating load at which the search for the largest load begins; nil searches all loads.
+    var expectedUtilization: Double?
     /// Checked before each run. A stopped study has no result.
     private let shouldStop: () -> Bool
 
@@ -92,7 +94,7 @@ package struct LoadStudy {
         guard let saturatingFactor = setup.saturatingFactor else { return nil }
         let loads = LoadScale(highest: saturatingFactor)
         // Runs differ little, so each search starts from the previous result.
-        var lastPassingStep: Int?
+        var lastPassingStep: Int? = expectedUtilization.map(LoadScale.step)
         let factors: [Double]? = resultsOfRuns { runNumber in
             lastPassingStep = loads.last(near: lastPassingStep) { factor in
                 let outcome = outcome(factor: factor, runNumber: runNumber)

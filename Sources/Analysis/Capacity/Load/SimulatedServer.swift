@@ -32,7 +32,9 @@ struct SimulatedServer {
 
     /// When the first request that has not been served arrives; `.max` on an idle server.
     private(set) var nextArrival: Int64 = .max
-    /// The arrival times of the requests in the last turn; the buffer is reused.
+    /// The number of requests in the last turn.
+    private(set) var batchSize: Int = 0
+    /// It begins with their arrival times; the buffer is reused.
     private(set) var arrivals: [Int64] = []
     private var nextTick: Int64 = 0
     private var processor: CPUQuota
@@ -86,9 +88,10 @@ struct SimulatedServer {
         var seconds = thread.turnTime
         var trips = 0.0
         var writes = 0.0
-        arrivals.removeLast(arrivals.count)
+        batchSize = 0
         while nextArrival <= lastArrival, trips < largestBatch {
-            arrivals.append(nextArrival)
+            if batchSize < arrivals.count { arrivals[batchSize] = nextArrival } else { arrivals.append(nextArrival) }
+            batchSize += 1
             trips += 1
             writes += drawWrites()
             if !slowCommands.isEmpty { seconds += drawSlowTime() }

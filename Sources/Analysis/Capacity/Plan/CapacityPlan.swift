@@ -29,8 +29,12 @@ package struct CapacityPlan: Sendable {
     package enum Unknown: String, Sendable { case memory, cores, disk }
 
     /// Runs the simulations and searches, which takes a few seconds for a large load.
+    ///
+    /// - Parameter isBrief: leaves out the details on which no limit depends: the latency while all children write, and
+    ///   the room for more pods.
     package init(
-        _ model: CapacityModel, seed: UInt64, runCount: Int, shouldStop: @escaping () -> Bool = { false }
+        _ model: CapacityModel, seed: UInt64, runCount: Int, isBrief: Bool = false,
+        shouldStop: @escaping () -> Bool = { false }
     ) {
         self.model = model
         self.seed = seed
@@ -40,7 +44,8 @@ package struct CapacityPlan: Sendable {
         workers = model.workers(now)
         var forecasts = LimitForecast.all(of: model)
         var answers: [(situation: String, answers: LoadStudy.Answers)] = []
-        for (situation, rewriting) in [("now", 0), ("one child writes", 1), ("all children write", now.count)] {
+        let situations = [("now", 0), ("one child writes", 1)] + (isBrief ? [] : [("all children write", now.count)])
+        for (situation, rewriting) in situations {
             guard let setup = model.loadSetup(demand, rewriting: rewriting) else { continue }
             let study = LoadStudy(
                 setup, expectations: demand.expectations, seed: seed, runCount: runCount,
@@ -53,7 +58,7 @@ package struct CapacityPlan: Sendable {
                 let range = Interval(low: factor.interval.low / uncertainty, high: factor.interval.high * uncertainty)
                 forecasts.append(
                     LimitForecast(
-                        Self.latencyLimit(demand, result), factor: Estimate(value: factor.value, interval: range),
+                        LimitUse(latency: result, of: demand), factor: Estimate(value: factor.value, interval: range),
                         of: demand))
                 result = study.widening(result, forThroughputWithin: uncertainty)
             }
@@ -64,7 +69,7 @@ package struct CapacityPlan: Sendable {
             .map(\.element)
         if case .kubernetes(let deployment) = model.model.deployment {
             let names = model.usedWorkers(now).prefix(PodFit.maxWorkers).map { model.site.workers[$0].name }
-            fits = PodFit.all(deployment, workers: names, seed: seed)
+            fits = PodFit.all(deployment, workers: isBrief ? [] : names, most: isBrief ? 0 : PodFit.most, seed: seed)
         } else {
             fits = []
         }
@@ -86,10 +91,12 @@ package struct CapacityPlan: Sendable {
         if limits.contains(where: { $0.limit.kind == .hard && $0.isExceeded }) { return false }
         return unknown.isEmpty && model.demand.openGaps.isEmpty ? true : nil
     }
+}
 
-    private static func latencyLimit(_ demand: Demand, _ answers: LoadStudy.Answers) -> LimitUse {
+extension LimitUse {
+    init(latency answers: LoadStudy.Answers, of demand: Demand) {
         let target = demand.expectations
-        return LimitUse(
+        self.init(
             name: LimitUse.latencyName, subject: "latency target of the busiest master (\(target.quantileName))",
             consequence: "latency exceeds the target, or requests time out", kind: .hard, unit: .seconds,
             use: answers.expected.value / 1e9, capacity: target.latency)

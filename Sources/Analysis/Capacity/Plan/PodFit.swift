@@ -1,4 +1,5 @@
 import Kubernetes
+import Randomness
 package import SystemModel
 
 /// How many pods like the StatefulSets' fit on the workers, found by scheduling them one after another.
@@ -24,11 +25,17 @@ package struct PodFit: Sendable, Equatable {
     private static let trials = 5
 
     /// The fit with all workers, and after the loss of each worker that runs a pod.
-    package static func all(_ deployment: KubernetesDeployment, workers: [String], seed: UInt64) -> [PodFit] {
-        [fit(deployment, without: nil, seed: seed)] + workers.map { fit(deployment, without: $0, seed: seed) }
+    ///
+    /// - Parameter most: the number of pods beyond which none is added to the cluster's own.
+    package static func all(_ deployment: KubernetesDeployment, workers: [String], most: Int = most, seed: UInt64)
+        -> [PodFit]
+    {
+        ([nil] + workers).map { fit(deployment, without: $0, most: most, seed: seed) }
     }
 
-    private static func fit(_ deployment: KubernetesDeployment, without lost: String?, seed: UInt64) -> PodFit {
+    private static func fit(_ deployment: KubernetesDeployment, without lost: String?, most: Int, seed: UInt64)
+        -> PodFit
+    {
         var objects = deployment.objects
         // The Node object stays, and so does its zone, which topology spread constraints still count.
         for index in objects.nodes.indices where objects.nodes[index].name == lost {
@@ -60,9 +67,10 @@ package struct PodFit: Sendable, Equatable {
     /// nodes' resources, because they then fill every node in any order.
     private static func dependsOnTies(_ roster: PodRoster, _ objects: ClusterObjects) -> Bool {
         let spec = roster.sets[0].template.spec
+        // A volume that waits for its pod is made wherever that pod lands.
         let hasLocalVolumes =
             objects.persistentVolumes.contains { $0.nodeAffinity != nil }
-            || objects.storageClasses.contains { $0.reach != .everywhere }
+            || objects.storageClasses.contains { $0.reach != .everywhere && $0.bindingMode == .immediate }
         return roster.sets.count > 1 || !spec.affinity.pod.required.isEmpty || !spec.affinity.podAnti.required.isEmpty
             || spec.topologySpreadConstraints.contains { $0.whenUnsatisfiable == .doNotSchedule }
             || hasLocalVolumes && !roster.sets[0].volumeClaimTemplates.isEmpty
@@ -82,11 +90,17 @@ package struct PodFit: Sendable, Equatable {
         let study = PlacementStudy(objects: objects, roster: serial, version: version)
         var counts: [Int] = []
         var reason: String?
-        for draw in study.run(trials: dependsOnTies(roster, objects) ? trials : 1, seed: seed) {
+        var sampler = PlacementSampler(study)
+        for trial in 0..<UInt64(dependsOnTies(roster, objects) ? trials : 1) {
+            var choice = RandomStream(seed: seed, runNumber: trial, purpose: .scheduler, entity: 0)
+            var binding = RandomStream(seed: seed, runNumber: trial, purpose: .volumeBinding, entity: 0)
+            let draw = sampler.draw(choice: &choice, binding: &binding)
             // Added pods of other sets don't make up for one of the cluster's own that stays pending.
             let scheduledOriginals = draw.assignment.prefix(present).count { $0.node != nil }
             counts.append(scheduledOriginals < present ? scheduledOriginals : draw.assignment.count { $0.node != nil })
             for case .pending(let why) in draw.assignment where reason == nil { reason = why }
+            // With room for so many more pods, other ties are not worth the time.
+            if reason == nil, roster.count >= max(most, 2 * present) { break }
         }
         return Count(least: counts.min() ?? 0, most: counts.max() ?? 0, reason: reason)
     }

@@ -151,6 +151,7 @@ struct CapacityCommand: ParsableCommand {
         var request = CapacityRequest(options)
         request.months = later.flatMap(MonthsArgument.init)?.months ?? 0
         request.isGate = failOn != nil
+        request.isBrief = output.output.format == .table && output.reporting.file == nil
         request.arguments = workloadOptions
         request.risks = try Gate().accepting(accepted)
         if !from.isEmpty { request.measure = measure }

@@ -42,6 +42,9 @@ package struct Override {
     /// The shortcut keys, which environment.yaml, redis.conf and scenarios don't have under these names.
     package static var keys: [String] { shortcuts.map(\.key) + [workersKey] }
 
+    /// Whether this is the exact name of a setting.
+    package static func isKey(_ key: String) -> Bool { reach(of: key) != nil }
+
     /// Nil, with an error logged, if the text is not `KEY=VALUE` or the key is unknown.
     package init?(_ text: String, log: DiagnosticLog) {
         self.text = text

@@ -24,6 +24,8 @@ package struct CapacityRequest {
     package var isGate = false
     /// False leaves out the events and their breaking points, on which neither the verdict nor the order depends.
     package var simulatesEvents = true
+    /// Only the brief screen will be shown.
+    package var isBrief: Bool = false
     /// The risks that the user accepts. They apply to the simulated events.
     package var risks = Gate()
     /// Measures a live cluster. It gets the workload from the files, and returns it with the measured values.
@@ -42,7 +44,8 @@ package struct CapacityRequest {
         input.host.willSimulate(context: "It happened in capacity of \(input.name) with --seed \(options.seed).")
         let model = try Self.capacityModel(of: loaded)
         let plan = CapacityPlan(
-            model, seed: UInt64(options.seed), runCount: options.runCount, shouldStop: options.shouldStop)
+            model, seed: UInt64(options.seed), runCount: options.runCount, isBrief: isBrief,
+            shouldStop: options.shouldStop)
         let isDecided = CapacityHeadline(plan: plan, months: months).outcome != .unknown
         let purchase = Purchase(plan, months: months, isDecided: isDecided, shouldStop: options.shouldStop) { words in
             try read(adding: words, measured: measured).model
