@@ -327,7 +327,7 @@ extension ClusterOverview.Event.Ending {
 }
 
 extension ClusterOverview.Growth {
-    fileprivate init(_ forecast: LimitForecast) {
+    init(_ forecast: LimitForecast) {
         self.init(
             what: forecast.limit.subject, factor: forecast.factor.finite(decimals: 3),
             months: forecast.months?.finite(decimals: 1), resource: Self.resource(ofLimit: forecast.limit.name),

@@ -25,16 +25,46 @@ struct LoadFigures {
     private let eviction: LimitForecast?
     private let hitRate: HitRateFigures
 
-    init(_ side: WhatIfSide.Results) {
+    /// - Parameter today: the figures with which these are compared.
+    init(_ side: WhatIfSide.Results, near today: LoadFigures? = nil) {
         let model = side.report.loaded.model
         let traffic = model.workload.map { $0.demand.reads.value + $0.demand.writes.value } ?? 0
         let capacity = traffic > 0 ? CapacityModel(model) : nil
         isSizeKnown = model.workload?.isSizeKnown == true
-        requests = capacity.flatMap { RequestForecast($0, seed: side.report.study.assessment.effort.seed) }
+        requests = capacity.flatMap {
+            RequestForecast($0, seed: side.report.study.assessment.effort.seed, near: today?.requests)
+        }
         roundTrip = 2 * model.environment.network.betweenHosts.quantile(0.5) / 1e9
         target = model.workload?.demand.expectations ?? Demand.Expectations()
         eviction = side.report.limits.first { $0.limit.kind == .eviction }
         hitRate = HitRateFigures(capacity)
+    }
+
+    /// The side with the latency target as its first limit, if `capacity` would name that one. The overview knows only
+    /// the limits that formulas compute.
+    func addingLatencyLimit(to side: DiffSide) -> DiffSide {
+        guard let latency = requests?.limit, let first = side.limits.mostUrgent, !first.isExceeded,
+            (latency.months ?? .infinity, latency.factor) < (first.months ?? .infinity, first.factor)
+        else { return side }
+        var side = side
+        side.overview.growth = ClusterOverview.Growth(latency)
+        return side
+    }
+
+    /// The row of the first limit has no direction if that is the latency target on both sides, and the search is too
+    /// coarse to tell them apart. Other rows stay as they are.
+    func ignoringNoise(in figure: DiffResult.Figure, comparedWith other: LoadFigures) -> DiffResult.Figure {
+        guard figure.id == Figure.firstLimitID, let old = requests?.limit, let new = other.requests?.limit,
+            figure.before.detail == old.limit.subject, figure.after.detail == new.limit.subject,
+            old.isExceeded == new.isExceeded, max(old.factor, new.factor) <= 1.05 * min(old.factor, new.factor)
+        else { return figure }
+        // Another rate of growth changes the date, but not the factor.
+        let months = [old.months, new.months].compactMap(\.self)
+        var same = figure
+        if months.isEmpty || (months.count == 2 && abs(months[0] - months[1]) <= max(1, 0.05 * months[0])) {
+            same.differs = false
+        }
+        return same
     }
 
     /// The regression if the user's own latency target is met here, but not in the alternative.

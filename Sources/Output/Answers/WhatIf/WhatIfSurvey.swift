@@ -216,12 +216,10 @@ package struct WhatIfSurvey {
 
     /// The rows about load come first if the question is about load.
     private func addLoad(
-        of results: WhatIfSide.Results, comparedWith today: LoadFigures, isAsked: Bool,
-        to cluster: inout DiffResult.Cluster
+        _ load: LoadFigures, comparedWith today: LoadFigures, isAsked: Bool, to cluster: inout DiffResult.Cluster
     ) {
-        let load = LoadFigures(results)
         let figures = today.figures(with: load)
-        let others = cluster.figures ?? []
+        let others = (cluster.figures ?? []).map { today.ignoringNoise(in: $0, comparedWith: load) }
         cluster.figures = isAsked ? figures + others : others + figures
         let baseline = cluster.alternative?.peak == nil ? "today" : "at the peak"
         if let note = today.note(on: figures, of: load, isAsked: isAsked, baseline: baseline) {
@@ -237,7 +235,16 @@ package struct WhatIfSurvey {
         _ alternative: AlternativeCluster, sides: (old: WhatIfSide, new: WhatIfSide), _ results: WhatIfSide.Results,
         _ tradeOffs: TradeOffs
     ) throws(Interrupted) -> DiffResult.Cluster {
-        var diff = ClusterDiff(from: tradeOffs.today.diffSide, to: results.diffSide, gate: gate)
+        let hasChange = !alternative.description.label.isEmpty
+        var old = tradeOffs.today.diffSide
+        var new = results.diffSide
+        let load: LoadFigures? = hasChange ? LoadFigures(results, near: tradeOffs.load) : nil
+        // An answer about some events of today's cluster shows no limit.
+        if hasChange || alternative.description.events.isEmpty {
+            old = tradeOffs.load.addingLatencyLimit(to: old)
+            new = (load ?? tradeOffs.load).addingLatencyLimit(to: new)
+        }
+        var diff = ClusterDiff(from: old, to: new, gate: gate)
         // Only the end states are compared, so it is unknown whether pods restart.
         diff.affectsServers = nil
         diff.unknown += alternative.unknown
@@ -275,8 +282,8 @@ package struct WhatIfSurvey {
         }
         if let history = sides.old.loaded.demand?.historyClause { description.assumptions.append(history) }
         cluster.alternative = description
-        if !description.label.isEmpty {
-            addLoad(of: results, comparedWith: tradeOffs.load, isAsked: sides.new.question.isAboutLoad, to: &cluster)
+        if let load {
+            addLoad(load, comparedWith: tradeOffs.load, isAsked: sides.new.question.isAboutLoad, to: &cluster)
         }
         return cluster
     }
