@@ -153,6 +153,12 @@ package enum DemandReader {
         readHardware(spec.section("hardware", "the hardware section"), &demand, log)
         readExpectations(spec.section("expect", "the expect section"), &demand, log)
         PurchasingReader.read(spec, into: &demand, log)
+        if spec.keys.contains("growth"), let growth = spec.take("growth") {
+            log.error(
+                at: growth.location, "\"growth\" directly under spec", "a file states the growth of each amount",
+                instead: "write keys: {value: 2M, growth: 5%/month}, and the same for reads and writes, "
+                    + "or add --set demand.growth=5%/month")
+        }
         spec.finish()
     }
 

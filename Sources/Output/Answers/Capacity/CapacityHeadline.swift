@@ -1,6 +1,7 @@
 import Capacity
 import Dataset
 import Results
+import Settings
 import Statistics
 import SystemModel
 import Wording
@@ -157,7 +158,10 @@ struct CapacityHeadline {
 
     /// The estimates that every size depends on.
     private var assumptionsText: String {
-        let isKeyCountEstimated = demand.provenance.contains { $0.path == "keys" && $0.isGuess }
+        // A number that the user wrote is an assumption only if it is marked as one.
+        let isKeyCountEstimated = demand.provenance.contains {
+            $0.path == "keys" && $0.isGuess && $0.source != QuantityReader.missingSource
+        }
         let defaultValueSizes = demand.provenance.first { $0.path == "values" && $0.source == "default" }
         let statesGrowth = [demand.keys, demand.reads, demand.writes].contains { $0.growth != .none }
         var assumed: [String] = []

@@ -83,7 +83,7 @@ struct CapacityPage {
         let clients: String = Phrase.amount(demand.connectionsPerServer)
         let targets: String = servers.count == 1 ? "1 server" : "each of \(servers.count) servers"
         let connections: String = ", \(clients) connection\(clients == "1" ? "" : "s") to \(targets)"
-        let lacksConnections: Bool = (result.history != nil || result.fits != true) && demand.connectionsPerServer == 0
+        let lacksConnections: Bool = demand.connectionsPerServer == 0
         let keys: String = result.lacksKeys ? "an unknown number of keys" : "\(Phrase.amount(demand.keys)) keys"
         let lacksReads: Bool = result.outcome == .unknown && demand.readsPerSecond == 0
         let reads: String = lacksReads ? "no known" : Phrase.amount(demand.readsPerSecond)

@@ -103,6 +103,14 @@ struct OptionCheck {
         return limits
     }
 
+    /// Whether fewer shards meet the latency target even at the low end of its range. Nobody has to shrink a cluster,
+    /// so the estimate of the thread's speed alone does not justify it.
+    func surelyMeetsLatency(withShards shards: Int) -> Bool {
+        guard let lowest = latency.todaysLimit?.factorInterval?.low else { return true }
+        let requests = sketch(shards: shards).busiestRequests(amounts)
+        return requests <= lowest * today.model.busiestRequests(today.model.demand)
+    }
+
     private func counts(_ limit: LimitUse) -> Bool {
         (limit.kind != .eviction || aim == .keepAllKeys) && !ignored.contains(limit.name)
     }

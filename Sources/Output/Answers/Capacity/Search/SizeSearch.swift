@@ -90,7 +90,8 @@ struct SizeSearch {
         let current = today.model.shardShares.count
         var changes = proposals(shards: current, evensSlots: false)
         if check.aim == .shrink {
-            for shards in Self.counts(from: 3, through: current - 1) where isLoadKnown && keepsZones(shards) {
+            for shards in Self.counts(from: 3, through: current - 1)
+            where isLoadKnown && keepsZones(shards) && check.surelyMeetsLatency(withShards: shards) {
                 changes += proposals(shards: shards, evensSlots: false)
             }
             changes = changes.filter(isWorthwhile)
@@ -148,7 +149,10 @@ struct SizeSearch {
         default: break
         }
         // With a price for memory, new shards need not be as large as today's. Only a lower limit saves that price.
-        let savesMemory = !keepsShards && amounts.purchasing.prices.memory != nil && today.sizes[.memoryLimit] != nil
+        // A growing cluster keeps its pods' sizes unless the user has said how long they must last.
+        let savesMemory =
+            !keepsShards && amounts.purchasing.prices.memory != nil && today.sizes[.memoryLimit] != nil
+            && (check.months > 0 || !today.model.demand.grows)
         var sizes = check.aim == .shrink || savesMemory ? needs.fitted(to: today.sizes) : needs.raised
         if !keepsShards { sizes[.shards] = Double(shards) }
         if check.aim == .shrink, isLoadKnown, let request = today.sizes[.cpuRequest], request != today.sizes[.cpuLimit]
