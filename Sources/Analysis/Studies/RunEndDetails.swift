@@ -31,6 +31,7 @@ package final class RunEndDetails: Sendable {
         var seen: FinalStates.Seen
         var unserved: [Range<Int64>]
         var restartsEnded: Int64?
+        var replicationLag: Int64
         var situations: (first: Situation, last: Situation?)
     }
 
@@ -50,6 +51,7 @@ package final class RunEndDetails: Sendable {
             let end = End(
                 seen: FinalStates.Seen(simulation, workers: workers),
                 unserved: ExampleRun.unserved(simulation, outcome), restartsEnded: simulation.restartsEnded,
+                replicationLag: outcome.longestReplicationLag,
                 situations: (simulation.firstSituation, simulation.lastSituation))
             observations.withLock { $0.ends[index] = end }
         }
@@ -86,6 +88,9 @@ package final class RunEndDetails: Sendable {
     }
 
     package var endings: FinalStates? { FinalStates(ends.map(\.seen), model) }
+
+    /// The longest replication lag of each recorded run, ns.
+    package var replicationLags: [Int64] { ends.map(\.replicationLag) }
 
     package var drift: Drift? { Drift(ends.map(\.situations), in: ClusterState(model)) }
 

@@ -26,7 +26,8 @@ struct PacketDropReader {
         if drop.loss < 1, duration == nil, drop.flapping == nil {
             log.error(
                 at: (fields.take("for") ?? fields.node).location, "packet loss that lasts forever",
-                "the loss must end, so that the recovery can be seen", instead: "give it a duration (for), such as 10min")
+                "the loss must end, so that the recovery can be seen",
+                instead: "give it a duration (for), such as 10min")
         }
         return drop
     }

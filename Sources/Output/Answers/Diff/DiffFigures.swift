@@ -105,9 +105,7 @@ extension DiffResult.Figure.Cell {
     /// The table cell of a simulated event. An event "ends alone" if the cluster recovers without any intervention.
     fileprivate init(_ event: ClusterOverview.Event) {
         let median = event.ends == .alone ? Self.time(event.downtime.p50) : event.downtimeColumns.p50
-        var remarks: [String] = []
-        if let damage = Self.damage(of: event) { remarks.append(damage) }
-        if event.isUndecided { remarks.append("undecided") }
+        let remarks: [String] = Self.remarks(on: event)
         var effect: String =
             switch event.ends {
             case .alone: event.downtime.p99 == 0 ? "stops no writes" : "stops writes for \(median)"
@@ -137,25 +135,44 @@ extension DiffResult.Figure.Cell {
         return "\(Digits.fixed(milliseconds / 1000, 1)) s"
     }
 
-    /// The worst effect besides the median downtime.
-    private static func damage(of event: ClusterOverview.Event) -> String? {
-        if (event.withoutKeys?.value ?? 0) > 0 { return "keys lost" }
-        guard event.ends == .alone else { return nil }
-        let downtime = event.downtime
-        if downtime.unended > 0 {
-            return "\(YearFormat.percent(Double(downtime.unended) / Double(downtime.count))) stay down"
-        }
-        switch event.verdict.harm.flatMap(Harm.init) {
-        case .doesNotFit?: return "overloaded"
-        case .resyncFails?: return "resync fails"
-        case .hangs?: return "may hang"
-        case .tooSlow?, nil: break
-        default: return "may not recover"
-        }
-        if event.onlyDrifts == true { return "next loss may be fatal" }
-        // The p99 is mentioned if it exceeds twice the median by more than 1 s.
-        let slowTailMilliseconds = 2 * (downtime.p50 ?? 0) + 1000
-        let hasSlowTail = (downtime.p99 ?? 0) > slowTailMilliseconds
-        return hasSlowTail ? "p99 \(time(downtime.p99))" : nil
+    /// The effects that the median downtime hides.
+    static func remarks(on event: ClusterOverview.Event) -> [String] {
+        let harms: [String] = harms(of: event)
+        return (harms.isEmpty ? risks(of: event) : harms) + (event.isUndecided ? ["undecided"] : [])
     }
+
+    /// Lasting damage, with its probability if only some runs have it.
+    private static func harms(of event: ClusterOverview.Event) -> [String] {
+        var harms: [String] = []
+        let endless = Double(event.downtime.unended) / Double(max(1, event.downtime.count))
+        if event.ends == .alone, endless > 0 { harms.append("\(Phrase.use(endless)) stay down") }
+        if event.ends != .alone, (0.5..<1).contains(endless) { harms.append("\(Phrase.use(1 - endless)) recover") }
+        if let keys = event.withoutKeys?.value, keys > 0 {
+            harms.append(keys < 1 ? "keys lost in \(Phrase.use(keys))" : "keys lost")
+        }
+        guard harms.isEmpty, event.ends == .alone else { return harms }
+        return switch event.verdict.harm.flatMap(Harm.init) {
+        case .doesNotFit?: ["overloaded"]
+        case .resyncFails?: ["resync fails"]
+        case .hangs?: ["may hang"]
+        case .tooSlow?, nil: []
+        default: ["may not recover"]
+        }
+    }
+
+    /// The weak points of an event that does no lasting damage. None hides another.
+    private static func risks(of event: ClusterOverview.Event) -> [String] {
+        guard event.ends == .alone else { return [] }
+        var risks: [String] = []
+        // The p99 is mentioned if it exceeds twice the median by more than 1 s.
+        let slowTailMilliseconds = 2 * (event.downtime.p50 ?? 0) + 1000
+        if (event.downtime.p99 ?? 0) > slowTailMilliseconds { risks.append("p99 \(time(event.downtime.p99))") }
+        if event.driftsLastingly { risks.append("next loss may be fatal") }
+        return risks
+    }
+}
+
+extension ClusterOverview.Event {
+    /// Some run leaves roles that make the next loss fatal, whatever other problems the event has.
+    var driftsLastingly: Bool { (drift?.lasting.count ?? 0) > 0 }
 }

@@ -133,7 +133,7 @@ package struct OverviewDifference {
     /// A regression in role drift: the event more often leaves the masters placed so that the next loss is fatal. Nil
     /// if that loss was fatal for the old cluster anyway.
     private static func newDrift(from old: Event, to new: Event, in cluster: ClusterOverview) -> Change? {
-        guard let drift = new.drift, new.onlyDrifts == true, old.status != .warn, old.status != .down,
+        guard let drift = new.drift, !old.driftsLastingly, new.status != .down, old.status != .down,
             !cluster.events.contains(where: { $0.id == drift.loss && $0.status == .down })
         else { return nil }
         // The rule of three: if none of n runs drifted, the probability is below 3/n with 95 % confidence.

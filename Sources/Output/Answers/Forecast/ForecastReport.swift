@@ -47,6 +47,8 @@ package struct ForecastReport {
     package var patch: PlannedPatch?
     /// The remedy, if the fault does not end by itself.
     var intervention: Intervention?
+    /// Set if the scenario is a network that is half broken.
+    var network: NetworkEffect?
     var exampleRuns: [RunResult.Example] = []
     /// The picture of the typical run.
     var picture: Scene?

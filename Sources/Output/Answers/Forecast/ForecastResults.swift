@@ -50,6 +50,7 @@ extension ForecastReport {
         result.status = verdict?.status
         result.harm = verdict?.harm
         result.requests = requests
+        result.network = network
         return result
     }
 

@@ -60,6 +60,7 @@ package struct RunRequest {
         report.forcedSteps = goal?.forced.map(\.traits.id).sorted() ?? []
         if let details {
             examineRuns(&report, loaded, scenario, details)
+            examineNetwork(&report, lags: details.replicationLags)
             report.verdict = RunVerdict(report, details, effort)
         }
         if details != nil || isPatchWanted { addPlan(to: &report, loaded, scenario) }
@@ -100,6 +101,20 @@ package struct RunRequest {
         report.requests = EventRequests(ofRun: typicalRun, in: simulation)
         guard model.shape.nodes <= Self.maxDrawnServers else { return }
         report.picture = StoryScene(of: typicalRun, in: simulation).picture
+    }
+
+    /// Describes the network fault, if the scenario is one, and finds its remedy.
+    private func examineNetwork(_ report: inout ForecastReport, lags: [Int64]) {
+        let table: OutcomeTable = report.table
+        let failovers = Share(report.forecast.promoted.count, of: table.count)
+        guard
+            let text = NetworkFaultText(
+                report.scenario, failovers: failovers, downtime: report.forecast.anySlotUnserved, lags: lags)
+        else { return }
+        let runs: [Int] = text.oftenLacksFailover ? (0..<table.count).filter { !table[$0].promoted } : []
+        let remedy: FailoverRemedy? = try? FailoverRemedy.find(report.model, report.scenario, runs: runs, effort)
+        report.intervention = remedy?.intervention ?? report.intervention
+        report.network = text.result(in: report.model, remedy: remedy)
     }
 
     /// Adds the part of the cluster's plan that the scenario needs.

@@ -23,7 +23,10 @@ struct RunVerdict {
         let assessment = Assessment(ClusterState(model), effort)
         let hangs = report.forecast.undrained.count > 0 || (report.maintenanceDuration?.length.unended ?? 0) > 0
         let worstRun = details.harm
-        let simulatedHarm = worstRun?.harm ?? (hangs ? .hangs : nil)
+        // Writes resume when a network fault ends, but a shard that was unreachable until then has not survived it.
+        let limit: Double = FaultKind.loseWorker.defaultLimit(in: model)
+        let stalls: Bool = report.network != nil && report.forecast.anySlotUnserved.p99.value > limit
+        let simulatedHarm: Harm? = worstRun?.harm ?? (hangs ? .hangs : nil) ?? (stalls ? .tooSlow : nil)
         let fault = assessment.state.fault(of: report.scenario)
         var verdict = assessment.verdict(of: [fault], simulatedHarm.map(SimulatedResult.failed) ?? .passed)
         // The forecast's runs have no data if its size is unknown. A few more show whether the size matters.
@@ -44,6 +47,7 @@ struct RunVerdict {
         switch found {
         case .resyncFails: harm = worstRun.flatMap { model.resyncFailure(after: $0.outcome) }?.phrase ?? found.phrase
         case .doesNotFit: harm = assessment.overload?.verdict ?? found.phrase
+        case .tooSlow where stalls: harm = "the downtime exceeds three node timeouts"
         case _ where simulatedHarm == nil && found.stopsWrites: harm = "\(found.phrase) with some placements"
         default: harm = found.phrase
         }

@@ -42,14 +42,28 @@ struct ChainReader {
         var combined = Scenario(name: chain.text, question: chain.text, parameters: [], timeline: [], horizon: 0)
         var startNanoseconds: Int64 = 0
         var usedPlaces: [String] = chain.compactMap { ($0["node"] ?? $0["zone"])?.value }
+        let hitsOneServer: [Bool] = try chain.map { event throws(QuestionError) in
+            try template(of: event).hitsOneServer && event["count"] == nil
+        }
+        let chosen = try ChainVictims(chain, hitsOneServer: hitsOneServer, of: question, in: loaded.model)
+        assumptions += chosen.assumptions
         for (index, var event) in chain.enumerated() {
+            // The previous event's step, as it is numbered once the timeline is sorted.
+            let previousStep: Int = combined.timeline.count { $0.at <= startNanoseconds } - 1
+            let victim: Target? =
+                switch chosen.victims[index] {
+                case .server(let server)?: .process(server)
+                case .successor?: .successorOf(step: previousStep)
+                case nil: nil
+                }
             if index > 0 {
                 startNanoseconds += Int64(try event["after"].map(duration) ?? Self.defaultDelay)
                 if event["after"] == nil { assumptions.append("the events begin 30 s apart") }
-                event.parameters.removeAll { $0.name == "after" }
+                event.parameters.removeAll { ["after", "shard"].contains($0.name) }
             }
-            for part in try scenarios(of: event, avoiding: &usedPlaces) {
-                guard chain.count == 1 || !part.timeline.contains(where: \.action.refersToStep) else {
+            for part in try scenarios(of: event, hitting: victim, avoiding: &usedPlaces) {
+                assumptions += part.networkAssumptions(in: loaded.model)
+                guard chain.count == 1 || victim != nil || !part.timeline.contains(where: \.action.refersToStep) else {
                     throw question.error(
                         at: event.positions, "its steps refer to each other, so it can't be chained",
                         use: ["kill-master"])
@@ -107,30 +121,24 @@ struct ChainReader {
         do { return try loaded.scenario(named: name) } catch {
             let exists = loaded.scenarioNames.contains(name)
             let reason = exists ? "\(error)" : "the cluster has no such event: \(error.diagnostics[0].why)"
-            throw question.error(at: event.positions, reason, use: [loaded.firstScenario])
+            let needsNetwork: Bool = event.cutsWorker && loaded.scenarioNames.contains("cut-link")
+            throw question.error(at: event.positions, reason, use: [needsNetwork ? "cut-link" : loaded.firstScenario])
         }
     }
 
     /// One scenario, or with `count` one for each worker or zone.
     ///
-    /// - Parameter used: the workers and zones that the chain names or has hit. This event's are added.
-    private mutating func scenarios(of event: AskedEvent, avoiding used: inout [String]) throws(QuestionError)
-        -> [Scenario]
+    /// - Parameters:
+    ///   - victim: the server that the chain has chosen, if any.
+    ///   - used: the workers and zones that the chain names or has hit. This event's are added.
+    private mutating func scenarios(of event: AskedEvent, hitting victim: Target?, avoiding used: inout [String])
+        throws(QuestionError) -> [Scenario]
     {
         let template = try template(of: event)
-        let declaredNames = template.parameters.map(\.name)
-        let placeParameter = template.parameters.first { ["node", "zone"].contains($0.name) }
-        let hitsOneServer = template.timeline.count == 1 && template.timeline[0].action.hitting(.all) != nil
-        // The parameters that `what-if` supports although the scenario does not declare them.
-        var extras: [String] = []
-        if hitsOneServer { extras.append("pod") }
-        if hitsOneServer || placeParameter != nil { extras.append("count") }
-        if template.timeline.count == 1, !template.timeline[0].action.drainedWorkers.isEmpty { extras.append("for") }
-        extras.removeAll(where: declaredNames.contains)
-        var overrides: [String] = []
-        for parameter in event.parameters where !extras.contains(parameter.name) {
-            overrides.append(try override(parameter, of: event, template, extras: extras))
-        }
+        let extras: [String] = template.extraParameters
+        let cutsPod: Bool = template.isOneCut && extras.contains("pod") && event["pod"] != nil
+        let placeParameter = cutsPod ? nil : template.placeParameter
+        let overrides: [String] = try overrides(of: event, template)
         let count = extras.contains("count") ? try count(of: event) : 1
         // Several workers or zones need a scenario each. Several servers are one target of a single scenario.
         let scenarioCount = placeParameter == nil ? 1 : count
@@ -156,10 +164,10 @@ struct ChainReader {
             do { scenario = try loaded.scenario(named: template.name, overrides: scenarioOverrides) } catch {
                 throw question.error(at: event.positions, error.diagnostics[0].why, use: [event.name])
             }
-            if hitsOneServer, let target = try target(of: event, count: count, extras: extras),
-                let retargeted = scenario.timeline[0].action.hitting(target)
-            {
-                scenario.timeline[0].action = retargeted
+            if template.hitsOneServer || cutsPod {
+                let target: Target? = try target(of: event, count: count, extras: extras)
+                let action: Action = scenario.timeline[0].action
+                scenario.timeline[0].action = (victim ?? target).flatMap { action.hitting($0) ?? action.cutting($0) } ?? action
             }
             if extras.contains("for"), let time = try event["for"].map(duration) {
                 let workers = Target.union(scenario.timeline[0].action.targets)
@@ -182,8 +190,12 @@ struct ChainReader {
             assumptions.append("\(event.name) hits \(Phrase.list(victims))\(remark)")
         }
         if let explanation = event.derived?.explanation { assumptions.append(explanation) }
-        // A scenario's question begins with a sentence on what happens.
-        if event.derived == nil, FaultKind(rawValue: event.name) == nil,
+        let defaults: [String] = template.parameters.filter { parameter in
+            ["loss", "down", "up", "from", "to"].contains(parameter.name) && event[parameter.name] == nil
+        }.map { "\($0.name)=\($0.value)" }
+        if !defaults.isEmpty { assumptions.append("\(event.name) has \(Phrase.list(defaults))") }
+        // A scenario's question begins with a sentence on what happens. The answer describes a network fault itself.
+        if event.derived == nil, FaultKind(rawValue: event.name) == nil, !event.isNetworkFault,
             let end = template.question.firstRange(of: ". ")
         {
             assumptions.append("\(event.name) is \"\(template.question[..<end.lowerBound])\"")
@@ -195,7 +207,31 @@ struct ChainReader {
         }
     }
 
-    /// The `--set` option for one parameter of a scenario, after checking that the scenario accepts it.
+    /// The `--set` options for the event's parameters, after checking that the scenario accepts them together.
+    private func overrides(of event: AskedEvent, _ template: Scenario) throws(QuestionError) -> [String] {
+        let extras: [String] = template.extraParameters
+        let parameters: [AskedEvent.Parameter] = event.parameters.filter { !extras.contains($0.name) }
+        let texts: [String] = try parameters.map { parameter throws(QuestionError) in
+            try override(parameter, of: event, template, extras: extras)
+        }
+        func problem(with texts: [String]) -> Diagnostic? {
+            do { _ = try loaded.scenario(named: template.name, overrides: texts) } catch { return error.diagnostics[0] }
+            return nil
+        }
+        guard let found = problem(with: texts), !texts.isEmpty else { return texts }
+        // The wrong word is the last one without which the scenario is valid, or else the first that is invalid alone.
+        let sole: Int? = texts.indices.last { index in problem(with: texts.filter { $0 != texts[index] }) == nil }
+        let index: Int = sole ?? texts.firstIndex { problem(with: [$0]) != nil } ?? 0
+        let reported: Diagnostic = sole == nil ? problem(with: [texts[index]]) ?? found : found
+        let wrong: AskedEvent.Parameter = parameters[index]
+        var value: String = template.parameters.first { $0.name == wrong.name }?.value ?? ""
+        if problem(with: [texts[index] + "%"]) == nil { value = wrong.value + "%" }
+        // In a form such as `packet-loss=5`, the event and its parameter are one word.
+        let name: String = wrong.position == event.position ? event.name : wrong.name
+        throw question.error(at: wrong.position, "\(reported.why); \(reported.instead)", use: ["\(name)=\(value)"])
+    }
+
+    /// The `--set` option for one parameter, after checking that the scenario declares it.
     private func override(
         _ parameter: AskedEvent.Parameter, of event: AskedEvent, _ template: Scenario, extras: [String]
     ) throws(QuestionError) -> String {
@@ -225,14 +261,7 @@ struct ChainReader {
             endless.contains(defaultValue) || (defaultValue != "0" && AmountUnit.duration.parse(defaultValue) != nil)
         var value = parameter.value
         if takesDuration, !endless.contains(value) { value = AmountUnit.duration.text(try duration(parameter)) }
-        let text = "scenario.\(parameter.name)=\(value)"
-        do { _ = try loaded.scenario(named: template.name, overrides: [text]) } catch {
-            let problem = error.diagnostics[0]
-            throw question.error(
-                at: parameter.position, "\(problem.why); \(problem.instead)", use: ["\(parameter.name)=\(defaultValue)"]
-            )
-        }
-        return text
+        return "scenario.\(parameter.name)=\(value)"
     }
 
     private func count(of event: AskedEvent) throws(QuestionError) -> Int {
@@ -280,6 +309,7 @@ struct ChainReader {
                 throw question.error(at: pod.position, "there is no such pod", use: ["pod=\(state.servers[0].id)"])
             }
             if count > 1 { throw question.error(at: pod.position, "give either a pod or a count") }
+            if event["node"] != nil { throw question.error(at: pod.position, "give either a pod or a node") }
             if let derived = event.derived, derived.hitsReplicas, server < shape.masters {
                 throw question.error(at: event.position, "\(pod.value) is a master", use: [derived.scenario])
             }
@@ -297,36 +327,4 @@ struct ChainReader {
 
 extension [AskedEvent] {
     var text: String { map(\.text).joined(separator: " then ") }
-}
-
-extension Action {
-    /// The same fault with other victims; nil unless it hits one random master.
-    fileprivate func hitting(_ target: Target) -> Action? {
-        guard targets == [.masters(count: 1)] else { return nil }
-        return switch self {
-        case .kill(_, let restart, let moves): .kill(target, restartAfter: restart, newAddress: moves)
-        case .deletePod(_, let grace): .deletePod(target, graceSeconds: grace)
-        case .freeze(_, let duration): .freeze(target, duration: duration)
-        case .fillDisk(_, let duration): .fillDisk(target, duration: duration)
-        case .outOfMemory(_, let when, let duration, let restart):
-            .outOfMemory(target, when, duration: duration, restartAfter: restart)
-        default: nil
-        }
-    }
-
-    /// Whether the action depends on its position in a timeline, which chaining would change.
-    fileprivate var refersToStep: Bool {
-        self == .create || (targets + [partner ?? .all]).contains(where: \.refersToStep)
-    }
-}
-
-extension Target {
-    fileprivate var refersToStep: Bool {
-        switch self {
-        case .sameAs, .successorOf: true
-        case .replicasOf(let other), .workerOf(let other): other.refersToStep
-        case .union(let others): others.contains(where: \.refersToStep)
-        case .process, .pod, .masters, .replicas, .shard, .node, .all: false
-        }
-    }
 }

@@ -10,38 +10,11 @@ import Survival
 import SystemModel
 import Wording
 
-/// The consequences of an alternative that a comparison of downtimes does not show: failovers, the size of an exceeded
-/// limit, and the work that leads to the end state.
+/// The consequences of an alternative that a comparison of downtimes does not show: the size of an exceeded limit, and
+/// the work that leads to the end state.
 struct Consequences {
     let today: WhatIfSide.Results
     let alternative: WhatIfSide.Results
-
-    /// Says for each named failure whether a replica is promoted.
-    func addFailovers(to cluster: inout DiffResult.Cluster, events: [String]) {
-        func add(_ event: WhatIfSide.Event?, to cell: inout DiffResult.Figure.Cell) {
-            guard let result = event?.result, !result.isDown, !result.faults[0].kinds.allSatisfy(\.isPlanned) else {
-                return
-            }
-            let failovers = result.runs.count(where: \.outcome.promoted)
-            let fraction = Phrase.use(Double(failovers) / Double(result.runs.count))
-            let clause =
-                switch failovers {
-                case 0: "without a failover"
-                case result.runs.count: "with a failover"
-                default: "with a failover in \(fraction) of runs"
-                }
-            cell.effect? += ", \(clause)"
-            // Only several events need it here, because the headline has room for one.
-            if events.count > 1 { cell.detail = [clause, cell.detail].compactMap(\.self).joined(separator: "; ") }
-        }
-        cluster.figures = cluster.figures?.map { figure in
-            guard figure.kind == .event, events.contains(figure.id) else { return figure }
-            var figure = figure
-            add(today.events[figure.id], to: &figure.before)
-            add(alternative.events[figure.id], to: &figure.after)
-            return figure
-        }
-    }
 
     /// The first limit as a clause with its sizes, if the alternative exceeds it and today's cluster does not.
     var exceededLimit: String? {

@@ -3,6 +3,7 @@ import ClusterModel
 import ModelFile
 import Requests
 import Results
+import Statistics
 import Studies
 import Survival
 import SystemModel
@@ -23,6 +24,20 @@ struct WhatIfSide {
     struct Event {
         let result: FaultResult
         let assessment: Assessment
+        /// Set if the event is a network that is half broken.
+        var network: NetworkFaultText?
+        var remedy: FailoverRemedy?
+
+        /// Describes the network fault, if the event is one, and finds its remedy.
+        fileprivate mutating func examineNetwork(of scenario: Scenario) throws(Interrupted) {
+            let outcomes: [Outcome] = result.runs.map(\.outcome)
+            network = NetworkFaultText(
+                scenario, failovers: Share(outcomes.count(where: \.promoted), of: outcomes.count),
+                downtime: result.downtime, lags: outcomes.map(\.longestReplicationLag))
+            guard network?.oftenLacksFailover == true else { return }
+            let runs: [Int] = outcomes.filter { !$0.promoted }.map(\.runNumber)
+            remedy = try FailoverRemedy.find(assessment.model, scenario, runs: runs, assessment.effort)
+        }
     }
 
     struct Results {
@@ -123,5 +138,6 @@ struct WhatIfSide {
         event.id = id
         results.diffSide.overview.events.append(event)
         results.events[id] = Event(result: worst.result, assessment: assessment)
+        if case .scenario(let scenario, _) = simulation { try results.events[id]?.examineNetwork(of: scenario) }
     }
 }

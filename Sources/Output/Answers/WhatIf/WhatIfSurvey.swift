@@ -173,12 +173,17 @@ package struct WhatIfSurvey {
         _ consequences: Consequences, of alternative: AlternativeCluster, _ question: WhatIfQuestion,
         to cluster: inout DiffResult.Cluster
     ) {
-        consequences.addFailovers(to: &cluster, events: alternative.description.events)
         // A plan states the cost of its own rollout.
         if !makesPlan, let note = consequences.transition(by: alternative) {
             cluster.notes?.insert(note, at: 0)
         }
-        let namedEvents = (cluster.figures ?? []).filter { alternative.description.events.contains($0.id) }
+        let ids: [String] = alternative.description.events
+        EventDescriptions(today: consequences.today, alternative: consequences.alternative, events: ids).add(to: &cluster)
+        cluster.notes?.insert(contentsOf: question.hints, at: 0)
+        // No step of the plan repairs a network.
+        let namedEvents = (cluster.figures ?? []).filter { figure in
+            ids.contains(figure.id) && consequences.alternative.events[figure.id]?.network == nil
+        }
         if consequences.exceededLimit != nil {
             cluster.alternative?.next = alternative.capacityCommand
         } else if namedEvents.contains(where: { $0.after.isDown == true }), !question.takesPlan, !makesPlan {

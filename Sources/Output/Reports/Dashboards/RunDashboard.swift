@@ -59,6 +59,7 @@ struct RunDashboard {
         if let limit = limits.max(by: { $0.tone < $1.tone }) {
             return "Write downtime is \(time(limit.outcome.value)) (\(limit.statistic)), \(limit.comparison)"
         }
+        if let network = result.network { return network.summary }
         if downtime.unended == 0, downtime.mean == 0 { return "There is no write downtime" }
         if let defaultLimit {
             return "Write downtime is \(time(downtime.p99)) (p99), \(exceedsDefault ? "above" : "within") the default "
@@ -89,7 +90,7 @@ struct RunDashboard {
         let cause = result.obstacles.first.map { "The most common reason is: \($0.why)." }
         let incident = contradictsIncident ? "The observed incident does not fit this forecast." : nil
         let problems = [page.remainingProblemsText ?? cause, page.driftText, incident].compactMap(\.self)
-        let sentences = [expectations.summary].compactMap(\.self) + problems
+        let sentences = [expectations.summary].compactMap(\.self) + problems + (result.network?.notes ?? [])
         return sentences.isEmpty ? [result.question] : sentences
     }
 

@@ -5,6 +5,8 @@ import Wording
 struct InterventionSection {
     /// Nil if there are no commands.
     let action: OperatorAction?
+    /// The action ends the trouble of a network fault that goes on.
+    var isDuringNetworkFault: Bool = false
 
     /// Empty if there are no commands.
     func section(_ heading: String) -> Report.Section {
@@ -19,6 +21,11 @@ struct InterventionSection {
         let recovered = action.recovered.value ?? 0
         let frequency = recovered > 0.995 ? "" : " in \(Phrase.percent(recovered)) of runs"
         let risk = action.risk.map { " \($0)" } ?? ""
+        if isDuringNetworkFault {
+            let downtime: String = action.outage.p50.map { ", after \(Amounts.duration($0)) of downtime" } ?? ""
+            return "\(action.title). If you do that \(Amounts.setting(action.at)) into the fault, it ends the "
+                + "trouble\(frequency)\(downtime).\(risk)"
+        }
         return "\(action.title). If you do that one minute after the fault, all slots accept writes "
             + "again\(frequency)\(recoveryTime).\(risk)"
     }

@@ -42,9 +42,9 @@ struct RunPage {
         var report = frame
         let figures = RunFigures(result: result)
         let verdicts = VerdictTable.sections((result.expectations ?? []).map(VerdictTable.cells))
-        report.opening = verdicts.opening + [heading] + remains
+        report.opening = verdicts.opening + [heading] + network + remains
         report.opensWithSettings = true
-        let action = InterventionSection(action: result.intervention).section("Manual recovery").prominent()
+        let action = intervention.section("Manual recovery").prominent()
         let details: [Report.Section?] = [
             shards, obstacles, result.end.map { EndSection(end: $0).section }, RunCosts(result: result).section,
             stages(Milestone.allCases), observed, Report.Section("Server placement", [figures.placement].compact),
@@ -63,6 +63,10 @@ struct RunPage {
             if !pictures.isEmpty { report.drawing = .pictures(pictures) }
         }
         return report
+    }
+
+    var intervention: InterventionSection {
+        InterventionSection(action: result.intervention, isDuringNetworkFault: result.network != nil)
     }
 
     var shards: Report.Section? {
@@ -87,6 +91,12 @@ struct RunPage {
                 .line(lead: title, ": \(count), seed \(result.seed), \(result.engine)"),
                 .paragraph(result.question),
             ] + (settings.isEmpty ? [] : [.line("With " + settings.joined(separator: ", "))]))
+    }
+
+    /// The effect of a network that is half broken, which says more than the downtime.
+    var network: [Report.Section] {
+        guard let network = result.network else { return [] }
+        return [Report.Section("", [.answer(network.summary)] + network.notes.map { .line($0) })]
     }
 
     /// The problems that remain at the end. They come first, whatever went well before.
@@ -131,7 +141,7 @@ struct RunPage {
             ("A replica is promoted in", probabilities.promoted),
             ("\(recovery) \(horizon) in", probabilities.recovered),
         ]
-        var statements = [remainingProblemsText].compactMap(\.self) + [downtimeText] + [driftText].compactMap(\.self)
+        var statements = [result.network?.summary, remainingProblemsText, downtimeText, driftText].compactMap(\.self)
         for (text, share) in outcomes + residualRisks {
             guard let value = share.value else { continue }
             let interval = share.interval.map { " (95 %: \(Amounts.percents($0)))" } ?? ""

@@ -37,7 +37,7 @@ struct RunScreen {
 
     private func report(with details: [Detail]) -> Report {
         var report = page.frame
-        report.opening = [page.heading]
+        report.opening = [page.heading] + page.network
         report.opensWithSettings = true
         report.sections = [Report.Section("", outcome(with: details))]
         if details.contains(.mainStages) {
@@ -103,7 +103,7 @@ struct RunScreen {
 
     private func closing(with details: [Detail]) -> [String] {
         let remedies: [String] = [
-            InterventionSection(action: result.intervention).sentence.map { "Manual recovery: \($0)" },
+            page.intervention.sentence.map { "Manual recovery: \($0)" },
             result.advice.change.map { BestChangeText($0).summary },
         ].compactMap(\.self)
         let estimates: [String?] = details.contains(.estimates) ? [page.envelope.guesses, page.placementHint] : []

@@ -28,7 +28,7 @@ package struct AskedEvent: Sendable {
     /// The events that most clusters have.
     package static let usual: [String] =
         FaultKind.allCases.map(\.rawValue) + DerivedEvent.allCases.map(\.rawValue)
-        + ["kill-shard", "cut-worker", "lose-power", "full-disk", "lose-pod"]
+        + ["kill-shard", "cut-worker", "packet-loss", "flap", "cut-link", "lose-power", "full-disk", "lose-pod"]
 
     /// Synonyms of the events: a noun and a verb in either order, such as `node-failure` or `crash-master`. An empty
     /// string lets the other word stand alone. The first match wins.
@@ -47,6 +47,10 @@ package struct AskedEvent: Sendable {
             (workers, failures, "lose-worker"), (workers, ["drain", "maintenance"], "drain"),
             (workers + ["kubernetes", "k8s"], ["upgrade", "patch"], "upgrade-workers"),
             (workers + ["network", "net", ""], cuts, "cut-worker"), (["zone", "az"], failures, "lose-zone"),
+            (["packet", "packets", "network", "net"], ["loss", "lost", "lose", "drop", "drops", "lossy"], "packet-loss"),
+            (workers + ["link", "network", "net", ""], ["flap", "flaps", "flapping"], "flap"),
+            (["link", "pods", "servers"], cuts + ["down", "failure"], "cut-link"),
+            (["pod"], cuts, "cut-worker"),
             (["nfs", "nfsserver", "storage"], failures, "lose-nfs"),
             (["nfs", "nfsserver", "storage"], hangs, "nfs-stall"),
             (masters, failures, "kill-master"), (masters + [""], hangs, "freeze-master"),

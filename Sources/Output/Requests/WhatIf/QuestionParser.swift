@@ -57,11 +57,12 @@ private struct QuestionParser {
         let value = word[equals...].dropFirst().trimmed
         if let parameter = parameter(named: name, value: value) {
             try read(AskedEvent.Parameter(position: position, name: parameter, value: value))
-        } else if let event = event(named: name), let parameter = parameter(withValue: value) {
-            // A short form, such as `drain=node1`.
+        } else if let event = event(named: name), let parameter = parameter(withValue: value, of: event) {
+            // A short form, such as `drain=node1` or `packet-loss=5%`.
             add(AskedEvent(position: position, name: event))
             add(AskedEvent.Parameter(position: position, name: parameter, value: value))
         } else {
+            try checkDirective(name, value, at: position)
             try readChange(name, value, at: position)
         }
     }
@@ -78,7 +79,7 @@ private struct QuestionParser {
             throw question.error(
                 at: parameter.position, "it belongs to an event", use: event.map { [$0, word] } ?? ["kill-master"])
         }
-        question.chains = try question.chains.map(expanded).flatMap(\.self)
+        question.chains = try question.chains.map { $0.map(\.withLinkEnds) }.map(expanded).flatMap(\.self)
         return question
     }
 
@@ -118,9 +119,12 @@ private struct QuestionParser {
         case "rack" where today.scenarioNames.contains("lose-rack"): "lose-rack"
         case "for": "freeze-master"
         case "pod", "count": "kill-master"
-        default: nil
+        default: NetworkWords.event(taking: parameter)
         }
     }
+
+    /// The event that a parameter would be added to; nil if it has not come yet.
+    private var latestEvent: AskedEvent? { pendingThen == nil ? question.chains.last?.last : nil }
 
     private func event(named word: String) -> String? { AskedEvent.name(meantBy: word, scenarios: today.scenarioNames) }
 
@@ -136,7 +140,7 @@ private struct QuestionParser {
             question.steps.insert(step)
         } else if let name = event(named: word) {
             add(AskedEvent(position: position, name: name))
-        } else if let name = parameter(withValue: word) {
+        } else if let name = parameter(withValue: word, of: latestEvent?.name) {
             try read(AskedEvent.Parameter(position: position, name: name, value: word))
         } else if case .word(let meant)? = SettingName.meanings(of: word, value: "").first {
             throw question.error(at: position, "it needs a value", use: ["\(meant.name)=\(meant.example)"])
@@ -150,6 +154,9 @@ private struct QuestionParser {
     /// The error for an unknown word. The suggested question drops the word and its parameters, because guessing its
     /// meaning could answer another question.
     private func unknownWord(_ word: String, at position: Int, known: [String]) -> QuestionError {
+        if let meant = NetworkWords.question(meantBy: word, value: nil) {
+            return question.error(at: position, meant.reason, use: meant.words)
+        }
         if word.count > 3, let fullName = known.first(where: { $0.hasPrefix(word) }) {
             return question.error(at: position, "that is only the start of a name", use: [fullName])
         }
@@ -182,8 +189,8 @@ private struct QuestionParser {
         guard pendingThen == nil, var chain = question.chains.popLast() else {
             return pendingParameters.append(parameter)
         }
-        // A delay implies `then`.
-        if parameter.name == "after", chain.count == 1, let earlier = question.chains.popLast() {
+        // A delay, or a relation to the previous victim, implies `then`.
+        if ["after", "shard"].contains(parameter.name), chain.count == 1, let earlier = question.chains.popLast() {
             chain = earlier + chain
         }
         chain[chain.count - 1].parameters.append(parameter)
@@ -194,24 +201,39 @@ private struct QuestionParser {
     private func parameter(named name: String, value: String) -> String? {
         if name.hasPrefix("scenario.") { return String(name.trimmingPrefix("scenario.")) }
         if let parameter = Self.parameterNames[name] { return parameter }
+        if name == "shard", ["same", "other"].contains(value) { return name }
+        if let parameter = NetworkWords.parameterNames[name] {
+            // `clients=2000` is a number of connections, and `down=yes` is the end of a directive's name.
+            let isSetting: Bool = name == "clients" ? value.first?.isLetter != true : Names.boolean(value) != nil
+            let isOwn: Bool = latestEvent.map { !$0.isNetworkFault && declares($0, name) } ?? false
+            if isOwn { return name }
+            if !isSetting || SettingName.meanings(of: name, value: value).isEmpty { return parameter }
+        }
         if let place = Self.placeNames[name] {
             // A worker or zone may have a number as its name.
             let isNumber = value.wholeMatch(of: /[-+]?[\d,.]+[x%]?/) != nil && parameter(withValue: value) != place
             return isNumber ? nil : place
         }
-        // The latest event's scenario may declare parameters of its own.
-        let scenario = question.chains.last?.last.flatMap { try? today.scenario(named: $0.name) }
-        return scenario?.parameters.first { $0.name == name }?.name
+        return question.chains.last?.last.flatMap { declares($0, name) ? name : nil }
+    }
+
+    /// Whether the event's scenario has a parameter of its own with this name.
+    private func declares(_ event: AskedEvent, _ parameter: String) -> Bool {
+        (try? today.scenario(named: event.name))?.parameters.contains { $0.name == parameter } ?? false
     }
 
     /// The parameter that a value without a name must be. Of a list, the last value decides, because it has the unit.
-    private func parameter(withValue values: String) -> String? {
+    private func parameter(withValue values: String, of event: String? = nil) -> String? {
         let value = String(values.split(separator: ",").last ?? "")
         let state = ClusterState(today.model)
         if state.workers.contains(value) { return "node" }
         if state.zones.contains(where: { $0.name == value }) { return "zone" }
         if state.servers.contains(where: { $0.id == value }) { return "pod" }
-        return AmountUnit.duration.parse(value) == nil ? nil : "for"
+        if event == "packet-loss", Double(value) != nil { return "loss" }
+        if AmountUnit.duration.parse(value) != nil { return "for" }
+        if value.hasSuffix("%") { return "loss" }
+        let isTraffic: Bool = PacketDrop.Traffic(rawValue: value) != nil
+        return isTraffic && event.map(NetworkWords.cuts.contains) == true ? "only" : nil
     }
 
     /// One chain for each combination of the parameters' values.
@@ -239,6 +261,28 @@ private struct QuestionParser {
     }
 
     // MARK: Changes
+
+    /// Catches a directive after an event that is probably meant as the event's parameter.
+    private mutating func checkDirective(_ name: String, _ value: String, at position: Int) throws(QuestionError) {
+        guard let event = latestEvent else { return }
+        let isCut: Bool = event.cutsWorker
+        let word: String = "\(name)=\(YAMLNode.shortened(value))"
+        switch name {
+        case "port", "ports", "cluster-port", "bus-port", "tls-port":
+            guard isCut else {
+                return question.hints.append("\(word) changes the directive, and picks no victim: pod=NAME does.")
+            }
+            let traffic: PacketDrop.Traffic =
+                ["cluster-port", "bus-port"].contains(name) ? .bus : NetworkWords.traffic(ofPort: value)
+            throw question.error(
+                at: position,
+                "\(event.name) selects a port with only=bus or only=data. To change a directive, put it before the event",
+                use: ["only=\(traffic.rawValue)"])
+        case "timeout" where isCut && event["client-timeout"] == nil:
+            question.hints.append("\(word) is the node timeout. The clients' timeout is client-timeout.")
+        default: break
+        }
+    }
 
     private mutating func readChange(_ typedName: String, _ value: String, at position: Int) throws(QuestionError) {
         let values = try values(in: value, at: position)
@@ -270,6 +314,11 @@ private struct QuestionParser {
     }
 
     private func unknownName(_ name: String, _ value: String, at position: Int) -> QuestionError {
+        if let meant = NetworkWords.question(meantBy: name, value: value) {
+            // After a cut, only the parameter is missing.
+            let isAfterCut: Bool = latestEvent?.isNetworkFault == true && meant.words.count > 1
+            return question.error(at: position, meant.reason, use: meant.words.suffix(isAfterCut ? 1 : 2))
+        }
         if ["pods", "servers"].contains(name) {
             let shards = max(3, min(Int(value) ?? 0, 1000) / (1 + today.model.shape.replicasPerMaster))
             return question.error(
@@ -308,7 +357,7 @@ private struct QuestionParser {
         do {
             let values = try Factor.read(["values=\(text)\(step)"], option: "what-if").flatMap(\.values)
             // Numbers from 1000 on don't get the unit, because `1000,2s` hardly means 1000 s.
-            guard let last = values.last?.wholeMatch(of: /[\d.]+(?<unit>[a-zA-Z]+)/),
+            guard let last = values.last?.wholeMatch(of: /[\d.]+(?<unit>[a-zA-Z%]+)/),
                 values.dropLast().allSatisfy({ (Double($0) ?? .infinity) < 1000 })
             else { return values }
             return values.dropLast().map { $0 + last.unit } + values.suffix(1)

@@ -10,7 +10,9 @@ struct QuestionWords {
     /// The names of the model's scenarios, which are valid events too.
     let scenarios: [String]
 
-    private static let fillers: Set<String> = ["and", "with", "a", "an", "the", "we", "to", "of", "on", "had", "have"]
+    private static let fillers: Set<String> = [
+        "and", "with", "a", "an", "the", "we", "to", "of", "on", "had", "have", "from", "between",
+    ]
 
     func normalised(_ arguments: [String]) -> [String] {
         var rest = arguments.flatMap(Self.parts)[...]

@@ -33,6 +33,9 @@ package struct WhatIfQuestion: Sendable {
     /// The events of each list happen in one run. If there is none, the answer covers the overview's events.
     package internal(set) var chains: [[AskedEvent]] = []
 
+    /// Sentences on words that may have been meant otherwise.
+    package internal(set) var hints: [String] = []
+
     package var hasSteps: Bool { takesPlan || !steps.isEmpty }
     package var hasChange: Bool { hasSteps || !changes.isEmpty }
 

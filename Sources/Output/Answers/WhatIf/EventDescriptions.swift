@@ -1,0 +1,85 @@
+import Assessment
+import ClusterModel
+import Results
+import Statistics
+import Studies
+import Survival
+import SystemModel
+import Wording
+
+/// Describes the events that the user has named beyond their median downtime: whether a failover happens, the ways in
+/// which the runs end, and the remedy for a network fault.
+struct EventDescriptions {
+    private typealias Cell = DiffResult.Figure.Cell
+
+    let today: WhatIfSide.Results
+    let alternative: WhatIfSide.Results
+    /// The IDs of the named events.
+    let events: [String]
+
+    func add(to cluster: inout DiffResult.Cluster) {
+        cluster.figures = cluster.figures?.map { figure in
+            guard figure.kind == .event, events.contains(figure.id) else { return figure }
+            var figure = figure
+            describe(figure.id, in: today, &figure.before)
+            describe(figure.id, in: alternative, &figure.after)
+            return figure
+        }
+        cluster.notes?.insert(contentsOf: notes, at: 0)
+    }
+
+    private func describe(_ id: String, in side: WhatIfSide.Results, _ cell: inout Cell) {
+        guard let event = side.events[id] else { return }
+        if let network = event.network, let line = side.diffSide.overview.events.first(where: { $0.id == id }) {
+            return describe(network, line, event.result, &cell)
+        }
+        let result: FaultResult = event.result
+        guard !result.isDown, !result.faults[0].kinds.allSatisfy(\.isPlanned) else { return }
+        let failovers = result.runs.count(where: \.outcome.promoted)
+        let fraction = Phrase.use(Double(failovers) / Double(result.runs.count))
+        let clause =
+            switch failovers {
+            case 0: "without a failover"
+            case result.runs.count: "with a failover"
+            default: "with a failover in \(fraction) of runs"
+            }
+        cell.effect? += ", \(clause)"
+        // Only several events need it here, because the headline has room for one.
+        if events.count > 1 { cell.detail = [clause, cell.detail].compactMap(\.self).joined(separator: "; ") }
+    }
+
+    private func describe(
+        _ network: NetworkFaultText, _ line: ClusterOverview.Event, _ result: FaultResult, _ cell: inout Cell
+    ) {
+        let lostWrites: Double = result.runs.map(\.outcome.writesLost).reduce(0, +) / Double(result.runs.count)
+        let loss: String? = lostWrites >= 1 ? "\(Phrase.amount(lostWrites.rounded())) writes are lost" : nil
+        let costs: [String] = [network.lagClause, loss].compactMap(\.self)
+        let remarks: [String] = Cell.remarks(on: line)
+        cell.text = ([network.brief] + remarks).joined(separator: ", ")
+        // The headline has room for the details of one event.
+        let inHeadline: [String] = events.count == 1 ? costs + remarks : []
+        cell.effect = network.effect + (inHeadline.isEmpty ? "" : " (\(inHeadline.joined(separator: "; ")))")
+        var details: [String] = events.count == 1 ? [] : costs
+        if let detail = cell.detail { details.append(detail) }
+        if events.count == 1, let delay = network.retransmissions { details.append(delay) }
+        cell.detail = details.isEmpty ? nil : details.joined(separator: "; ")
+    }
+
+    /// The notes on the alternative. One that only some of the events have begins with their IDs.
+    private var notes: [String] {
+        var subjects: [(note: String, ids: [String])] = []
+        for id in events {
+            guard let event = alternative.events[id] else { continue }
+            let remedy: String? = event.remedy?.intervention.map { intervention in
+                let advice = "Without a failover, \(intervention.title.lowercasedFirst) to end the trouble."
+                return [advice, intervention.risk].compactMap(\.self).joined(separator: " ")
+            }
+            for case let note? in [EventEndings(event.result.runs).text, remedy ?? event.remedy?.obstacle] {
+                let index: Int = subjects.firstIndex { $0.note == note } ?? subjects.count
+                if index == subjects.count { subjects.append((note, [])) }
+                subjects[index].ids.append(id)
+            }
+        }
+        return subjects.map { note, ids in ids.count == events.count ? note : "\(Phrase.list(ids)): \(note)" }
+    }
+}
