@@ -36,6 +36,14 @@ struct QuestionWordTests {
         ("traffic=5x for=4h kill-master", "demand.peak=5x demand.peakFor=4h | kill-master"),
         ("peak=5x for=4h nfs-stall for=1m", "demand.peak=5x demand.peakFor=4h | nfs-stall for=1m"),
         ("traffic=2x nfs-stall for=1m", "traffic=3400/s | nfs-stall for=1m"),
+        ("packet-loss=5%", "packet-loss loss=5%"), ("5% packet loss on node2", "packet-loss loss=5% node=node2"),
+        ("packet-loss=10,30%", "packet-loss loss=10% | packet-loss loss=30%"),
+        ("packet-loss loss=10%..30%:20%", "packet-loss loss=10% | packet-loss loss=30%"),
+        ("flapping down=3s up=1s", "flap down=3s up=1s"), ("cut-worker bus", "cut-worker only=bus"),
+        ("cut-worker clients=both", "cut-worker clients=both"),
+        ("cut between redis-app-0 and redis-app-3", "cut-link from=redis-app-0 to=redis-app-3"),
+        ("cut-link between=redis-app-0,redis-app-3", "cut-link from=redis-app-0 to=redis-app-3"),
+        ("kill-master kill-replica shard=same", "kill-master then kill-replica shard=same"),
     ])
     func understood(line: String, expected: String) throws {
         #expect(try meaning(of: line) == expected)
@@ -63,6 +71,16 @@ struct QuestionWordTests {
     func theSuggestedEventKeepsTheParameter(word: String) {
         let error = #expect(throws: QuestionError.self) { try meaning(of: word) }
         #expect(error?.correctedWords == ["kill-master", word])
+    }
+
+    @Test(arguments: [
+        ("cut-worker port=16379", "cut-worker only=bus"), ("cut-worker port=6379", "cut-worker only=data"),
+        ("loss=2%", "packet-loss loss=2%"), ("mtu=1400", "cut-worker only=large"),
+        ("packet-corruption=1%", "packet-loss=1%"), ("block-bus", "cut-worker only=bus"),
+    ])
+    func aNearMissLeadsToTheNetworkFault(line: String, corrected: String) {
+        let error = #expect(throws: QuestionError.self) { try meaning(of: line) }
+        #expect(error?.correctedWords.joined(separator: " ") == corrected)
     }
 
     @Test func noShardHasMoreThanAllRequests() throws {

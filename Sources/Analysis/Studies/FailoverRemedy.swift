@@ -1,5 +1,6 @@
 package import Assessment
 import ClusterModel
+import RedisCluster
 import Runbook
 import Statistics
 package import SystemModel

@@ -26,6 +26,7 @@ struct WhatIfCommand: ParsableCommand {
               rehearse what-if CLUSTER nfs-latency=1ms,20ms,200ms
               rehearse what-if CLUSTER hook pdb drain
               rehearse what-if CLUSTER kill-master then kill-master after=20s
+              rehearse what-if CLUSTER packet-loss=5%
 
             CHANGES
             \(wordList)
@@ -44,8 +45,16 @@ struct WhatIfCommand: ParsableCommand {
             \(list(AskedEvent.usual + ["or any of rehearse scenarios"]))
 
             An event narrows the answer, and takes for=10min, node=NAME, zone=NAME, pod=NAME or count=2. The word then \
-            chains events, and after=20s gives the time between their starts. slow-command=8s blocks a \
-            master for that long.
+            chains events, and after=20s gives the time between their starts. In a chain, shard=same or \
+            shard=other picks the victim's shard. slow-command=8s blocks a master for that long.
+
+            NETWORK FAULTS
+            \(line("packet-loss=5%", "a worker loses packets in both directions"))
+            \(line("cut-worker only=bus", "only some packets: bus, data, in, out or large (MTU)"))
+            \(line("flap down=7s up=2s", "a worker's network goes down and up"))
+            \(line("cut-link from=A to=B", "two pods can't reach each other"))
+            \(line("client-timeout=2s", "a longer wait counts as downtime (default: 1s)"))
+            \(line("clients=both", "clients on that worker write too, and may lose writes"))
             """)
 
     @OptionGroup var options: StudyArguments<GateFormats>

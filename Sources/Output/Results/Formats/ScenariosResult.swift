@@ -4,7 +4,7 @@ package struct ScenariosResult: CommandResult {
 
     package struct Parameter: Codable, Sendable {
         package enum Kind: String, CaseIterable, Codable, Sendable {
-            case duration, count, choice, boolean, pod, node, zone, rack, process
+            case duration, count, choice, boolean, pod, node, zone, rack, process, percent, target
         }
 
         /// The parameter's name.
