@@ -1,5 +1,5 @@
 import ModelFile
-import ModelSources
+import SavedText
 import Scenarios
 import ScratchModels
 import SystemModel
