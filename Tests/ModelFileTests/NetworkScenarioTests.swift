@@ -9,7 +9,8 @@ import Testing
 struct NetworkScenarioTests {
     private static let second: Int64 = 1_000_000_000
 
-    private func action(_ name: String, _ parameters: String, of model: String = "two-nodes-six-pods") throws -> Action {
+    private func action(_ name: String, _ parameters: String, of model: String = "two-nodes-six-pods") throws -> Action
+    {
         let overrides: [String] = parameters.split(separator: " ").map { "scenario.\($0)" }
         return try ShippedModels.read(model).scenario(named: name, overrides: overrides).timeline[0].action
     }

@@ -167,7 +167,8 @@ struct ChainReader {
             if template.hitsOneServer || cutsPod {
                 let target: Target? = try target(of: event, count: count, extras: extras)
                 let action: Action = scenario.timeline[0].action
-                scenario.timeline[0].action = (victim ?? target).flatMap { action.hitting($0) ?? action.cutting($0) } ?? action
+                scenario.timeline[0].action =
+                    (victim ?? target).flatMap { action.hitting($0) ?? action.cutting($0) } ?? action
             }
             if extras.contains("for"), let time = try event["for"].map(duration) {
                 let workers = Target.union(scenario.timeline[0].action.targets)

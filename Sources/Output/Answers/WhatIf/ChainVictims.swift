@@ -79,7 +79,8 @@ struct ChainVictims {
         let masters: [Int] = isSame ? [previousShard] : (0..<shape.masters).filter { !shards.values.contains($0) }
         let candidates: [Int] = hitsReplica ? masters.flatMap(shape.replicas(of:)) : masters
         guard let server = candidates.first(where: { !victims.values.contains(.server($0)) }) else {
-            let missing: String = isSame ? "the shard of \(previous.name) has no other replica" : "no other shard is left"
+            let missing: String =
+                isSame ? "the shard of \(previous.name) has no other replica" : "no other shard is left"
             throw question.error(at: relation.position, missing)
         }
         record(server, for: event, at: index)
@@ -90,6 +91,7 @@ struct ChainVictims {
         victims[index] = .server(server)
         shards[index] = master ?? server
         let role: String = master.map { " (at first a replica of \(model.name(ofProcess: $0)))" } ?? ""
-        assumptions.append("\(event["shard"] == nil ? "" : "then ")\(event.name) hits \(model.name(ofProcess: server))\(role)")
+        assumptions.append(
+            "\(event["shard"] == nil ? "" : "then ")\(event.name) hits \(model.name(ofProcess: server))\(role)")
     }
 }

@@ -20,7 +20,8 @@ struct EventEndings {
         for run in runs {
             let outcome: Outcome = run.outcome
             let ending = Ending(
-                obstacle: outcome.unservedAtHorizon ? outcome.obstacle : nil, losesKeys: outcome.missing.contains(.keys))
+                obstacle: outcome.unservedAtHorizon ? outcome.obstacle : nil, losesKeys: outcome.missing.contains(.keys)
+            )
             let index: Int = groups.firstIndex { $0.ending == ending } ?? groups.count
             if index == groups.count { groups.append((ending, [])) }
             groups[index].runs.append(run)

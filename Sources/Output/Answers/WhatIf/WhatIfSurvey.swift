@@ -178,7 +178,8 @@ package struct WhatIfSurvey {
             cluster.notes?.insert(note, at: 0)
         }
         let ids: [String] = alternative.description.events
-        EventDescriptions(today: consequences.today, alternative: consequences.alternative, events: ids).add(to: &cluster)
+        EventDescriptions(today: consequences.today, alternative: consequences.alternative, events: ids).add(
+            to: &cluster)
         cluster.notes?.insert(contentsOf: question.hints, at: 0)
         // No step of the plan repairs a network.
         let namedEvents = (cluster.figures ?? []).filter { figure in

@@ -47,7 +47,10 @@ package struct AskedEvent: Sendable {
             (workers, failures, "lose-worker"), (workers, ["drain", "maintenance"], "drain"),
             (workers + ["kubernetes", "k8s"], ["upgrade", "patch"], "upgrade-workers"),
             (workers + ["network", "net", ""], cuts, "cut-worker"), (["zone", "az"], failures, "lose-zone"),
-            (["packet", "packets", "network", "net"], ["loss", "lost", "lose", "drop", "drops", "lossy"], "packet-loss"),
+            (
+                ["packet", "packets", "network", "net"], ["loss", "lost", "lose", "drop", "drops", "lossy"],
+                "packet-loss"
+            ),
             (workers + ["link", "network", "net", ""], ["flap", "flaps", "flapping"], "flap"),
             (["link", "pods", "servers"], cuts + ["down", "failure"], "cut-link"),
             (["pod"], cuts, "cut-worker"),
