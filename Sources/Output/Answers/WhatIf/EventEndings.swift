@@ -5,7 +5,7 @@ import Survival
 import SystemModel
 import Wording
 
-/// The ways in which the runs of an event end. A median hides them if they differ, as when a chain's victims are random.
+/// The ways in which the runs of an event end. A median hides them if they differ, as with random victims.
 struct EventEndings {
     private struct Ending: Equatable {
         /// Nil if writes resume.

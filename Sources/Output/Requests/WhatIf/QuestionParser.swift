@@ -276,7 +276,7 @@ private struct QuestionParser {
                 ["cluster-port", "bus-port"].contains(name) ? .bus : NetworkWords.traffic(ofPort: value)
             throw question.error(
                 at: position,
-                "\(event.name) selects a port with only=bus or only=data. To change a directive, put it before the event",
+                "\(event.name) selects a port with only=bus or only=data. A directive goes before the event",
                 use: ["only=\(traffic.rawValue)"])
         case "timeout" where isCut && event["client-timeout"] == nil:
             question.hints.append("\(word) is the node timeout. The clients' timeout is client-timeout.")
