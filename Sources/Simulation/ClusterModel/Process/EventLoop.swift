@@ -330,7 +330,7 @@ extension ClusterSimulation {
                 processes[p].writesPausedUntil = 0
                 servingChanged(at: time)
             case .observed(let observation):
-                if !observation.kind.isReport { noteChangeOfView() }
+                if !observation.kind.isReport { noteChangeOfView(observation, by: p) }
                 mayBeginServing = mayBeginServing || observation.kind.mayBeginService
                 observe(observation, by: p, at: time)
             }

@@ -47,8 +47,8 @@ extension ClusterSimulation {
     }
 
     /// Call when a server has changed its view.
-    func noteChangeOfView() {
-        if sleep.wouldSleep { sleep.missedChanges += 1 }
+    func noteChangeOfView(_ observation: Observation, by p: Int) {
+        if sleep.wouldSleep, !mayComeLate(observation, by: p) { sleep.missedChanges += 1 }
         noteChange()
     }
 
@@ -90,21 +90,26 @@ extension ClusterSimulation {
             guard nodes[p].isAtRest, isIdle(p) else { return nil }
             runningCount += 1
         }
-        let wallTime = wall(now)
         var end = Self.never
         for p in 0..<count where processes[p].state == .running {
-            // Running servers, and failed ones that own no slots, set no limit.
-            if nodes[p].table.count != runningCount + nodes[p].failedPeersWithoutSlots {
-                guard takesShortRests, let endOfWait = endOfWait(of: p) else { return nil }
+            if takesShortRests {
+                guard let endOfWait = endOfWait(of: p, among: runningCount) else { return nil }
                 end = min(end, endOfWait)
-            }
-            for q in 0..<count where q != p && processes[q].state == .running {
-                let isCurrent = nodes[p].isCurrent(
-                    about: nodes[q], at: network.addresses[q], now: wallTime, despiteReports: takesShortRests)
-                guard isCurrent else { return nil }
+            } else if !knowsAll(p, among: runningCount) {
+                return nil
             }
         }
         return awaitsMigration ? nil : end
+    }
+
+    /// Whether a server's view of every running server is current, and all others have failed and own no slots.
+    private func knowsAll(_ p: Int, among runningCount: Int) -> Bool {
+        guard nodes[p].table.count == runningCount + nodes[p].failedPeersWithoutSlots else { return false }
+        let wallTime = wall(now)
+        for q in 0..<count where q != p && processes[q].state == .running {
+            guard nodes[p].isCurrent(about: nodes[q], at: network.addresses[q], now: wallTime) else { return false }
+        }
+        return true
     }
 
     /// Whether a server has no pending work, shutdown or long wait. Work that waits for an RDB to load does not count.

@@ -26,30 +26,59 @@ extension ClusterSimulation {
         return event.isChange
     }
 
-    /// Until when a server only waits for peers that don't run; nil if that is too soon, or if it does more than wait.
-    func endOfWait(of p: Int) -> Int64? {
+    /// Until when a server only waits for peers that it can't reach; nil if that is too soon, or if gossip could teach
+    /// it something.
+    func endOfWait(of p: Int, among runningCount: Int) -> Int64? {
+        let wallTime = wall(now)
         var end = Self.never
+        var knownRunning = 1
         for index in 1..<nodes[p].table.peers.count where nodes[p].table.peers[index].inUse {
             let peer = nodes[p].table.peers[index]
-            if peer.flags.has(.fail), !peer.ownsSlots { continue }
             let q = recorder.process(of: peer.id, count: count)
-            guard q >= 0, processes[q].nodeID == peer.id else { return nil }
-            if processes[q].state == .running { continue }
-            // Old reports would hasten a failover, unless gossip withdraws them first.
-            guard isAwaited(peer, q), !peer.ownsSlots || nodes[p].reportCount(PeerIndex(index), wall(now)) == 0 else {
-                return nil
+            let exists = q >= 0 && processes[q].nodeID == peer.id
+            if exists, processes[q].state == .running {
+                knownRunning += 1
+                let address = network.addresses[q]
+                if nodes[p].isCurrent(about: nodes[q], at: address, now: wallTime, despiteReports: true) { continue }
+            } else if !peer.ownsSlots {
+                if peer.flags.has(.fail) || exists && peer.flags.has(.pfail) && hasFailedForNow(q, besides: p) {
+                    continue
+                }
             }
+            guard exists, isAwaited(peer, q) else { return nil }
+            // Old reports would hasten a failover, unless gossip withdraws them first.
+            if peer.ownsSlots, nodes[p].reportCount(PeerIndex(index), wallTime) > 0 { return nil }
             let suspectedAt = (peer.pingSent + nodes[p].conf.nodeTimeout) * 1_000_000 - clock.offset
             end = min(end, suspectedAt - BusSleep.leadTime)
         }
-        return end > now + BusSleep.shortQuietTime ? end : nil
+        return knownRunning == runningCount && end > now + BusSleep.shortQuietTime ? end : nil
     }
 
     /// Whether the node timeout of a peer, which is process `q`, has begun, and nothing will answer at its address.
+    /// The peer may run elsewhere: gossip only corrects the address of a suspect.
     private func isAwaited(_ peer: Peer, _ q: Int) -> Bool {
         guard peer.pingSent != 0, !peer.flags.has([.failing, .handshake, .meet, .noAddress]) else { return false }
         if processes[q].state == .loading, peer.address == network.addresses[q] { return true }
         // A silent link is closed and opened again before the node timeout.
         return peer.link != .connected && !hasLiveServer(at: peer.address)
+    }
+
+    /// Whether a pod is on its way back, and a server besides `p` has declared it FAIL.
+    ///
+    /// A server that has started since then missed that broadcast, and can take minutes to collect the reports itself.
+    /// If the pod owns no slots, nothing depends on that, so the bus need not stay awake for it.
+    private func hasFailedForNow(_ q: Int, besides p: Int) -> Bool {
+        guard pods != nil, processes[q].state == .absent, !staysDown(q) else { return false }
+        return (0..<count).contains { other in
+            guard other != p, processes[other].state == .running else { return false }
+            let index = nodes[other].table.index(of: processes[q].nodeID)
+            return index != noPeer && nodes[other].table.peers[Int(index)].flags.has(.fail)
+        }
+    }
+
+    /// Whether a short rest may delay this change of a server's view; see `hasFailedForNow`.
+    func mayComeLate(_ observation: Observation, by p: Int) -> Bool {
+        let q = recorder.process(of: observation.subject, count: count)
+        return takesShortRests && observation.kind == .failed && q >= 0 && hasFailedForNow(q, besides: p)
     }
 }

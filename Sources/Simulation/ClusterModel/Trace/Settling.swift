@@ -58,7 +58,7 @@ extension ClusterSimulation {
     }
 
     /// Whether the server is down, and only an operator or the replacement of a lost worker's pods would start it.
-    private func staysDown(_ p: Int) -> Bool {
+    func staysDown(_ p: Int) -> Bool {
         switch processes[p].state {
         case .running, .loading: false
         // Only a liveness probe restarts a frozen server.
