@@ -31,7 +31,8 @@ full_resyncs() { redis 0 INFO stats | sed -n 's/^sync_full://p'; }
 has_resynced() { [ "$(full_resyncs)" -ge "$1" ]; }
 
 write_kilobytes 5000
-kubectl rehearse capacity "${options[@]}" --replications 2 -o json >answer.json
+# An AOF that is never rewritten does not fit its volume, which gives the exit status 2.
+kubectl rehearse capacity "${options[@]}" --replications 2 -o json >answer.json || [ $? = 2 ]
 check "the keys come from the servers" answer '.demand.keys >= 27000'
 limit=$(answer '.limits[] | select(.name == "resync.buffer") | 5000 * .capacity / .use | floor')
 echo "forecast breaking point: $limit kB/s" | tee -a summary
