@@ -50,7 +50,7 @@ struct LiveForecastTests {
             let recording = recorder.record(0)
             var comparison = LiveComparison(header: recording.header, base: model)
             _ = comparison.take(recording.entries)
-            return forecast.covers(comparison.steps, hitting: comparison.victims)
+            return forecast.covers(comparison)
         }
         #expect(covered == [true, false, false, false, false])
     }

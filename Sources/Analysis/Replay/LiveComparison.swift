@@ -11,8 +11,10 @@ package struct LiveComparison: Sendable {
     package private(set) var names: [NodeName] = []
     /// The faults so far.
     package private(set) var steps: [ImpliedScenario.Step] = []
-    /// The roles that their victims had when the recording began.
-    package private(set) var victims = LiveForecast.Roles(of: [], in: [])
+    /// Whether the recording shows a network fault, of which `steps` are only symptoms.
+    package private(set) var showsNetworkFault = false
+    /// The roles that the victims had when the recording began.
+    private(set) var victims = LiveForecast.Roles(of: [], in: [])
 
     /// A stage that a live cluster has reached.
     package struct Reached: Sendable {
@@ -40,6 +42,7 @@ package struct LiveComparison: Sendable {
         let unavailable = Set(implied.steps.filter { $0.action.makesUnavailable }.flatMap(\.targets))
         names = cluster.names
         steps = implied.steps
+        showsNetworkFault = implied.networkFault != nil
         victims = LiveForecast.Roles(of: unavailable, in: cluster.model.activeShards)
         guard let fault = implied.fault else { return [] }
         let seen = RecordedViewChanges.of(recording, names: names, fault: fault)

@@ -20,7 +20,7 @@ package struct LiveForecast: Sendable {
     private let victims: [(first: Roles, all: Roles)]
 
     /// The roles of the servers that faults have hit.
-    package struct Roles: Sendable {
+    struct Roles: Sendable {
         fileprivate var masters = 0
         fileprivate var loneMasters = 0
         fileprivate var replicas = 0
@@ -106,8 +106,10 @@ package struct LiveForecast: Sendable {
     package subscript(_ stage: Stage) -> Prediction { predictions[stage.rawValue] }
 
     /// Whether the faults that were observed so far can be those of the scenario.
-    package func covers(_ steps: [ImpliedScenario.Step], hitting roles: Roles) -> Bool {
+    package func covers(_ observed: LiveComparison) -> Bool {
+        let (steps, roles) = (observed.steps, observed.victims)
         let actions = scenario.timeline.map(\.action).filter { $0.kind != .preparation }
+        if observed.showsNetworkFault { return actions.contains { $0.kind == .networkFault || $0.impact == .cutOff } }
         guard steps.allSatisfy({ step in actions.contains { $0.canAppear(as: step.action) } }) else { return false }
         // The targets of other actions need not stop, or stop one after another.
         guard actions.allSatisfy({ [.serverFault, .workerFault, .order].contains($0.kind) }) else { return true }

@@ -9,7 +9,6 @@ import RedisCluster
 import Replay
 import Requests
 import Results
-import Scenarios
 import SceneCapture
 import SystemModel
 import Wording
@@ -99,8 +98,7 @@ struct CompareCommand: ParsableCommand {
         let connection = try connection.options()
         do {
             let (model, nodeTimeout) = try readModel(connection)
-            let scenario = try model.input.scenario(words.scenario(or: scenario), of: model.loaded)
-            try refuseExistingOutput()
+            let scenario = try model.scenario(named: words.scenario(or: scenario))
             let differences = model.lines(width: Console.width)
             CompareSession.print(differences.isEmpty ? [] : differences + [""])
             let forecast = try forecast(scenario, with: model)
@@ -141,6 +139,7 @@ struct CompareCommand: ParsableCommand {
         let input = hasModel ? try system.options.inputBesideScenario() : nil
         let written = try input?.read()
         let replies = try ComparedModel.firstReplies(of: node, connection)
+        try refuseExistingOutput()
         let cluster: SystemModel
         do {
             cluster = try Reconstruction(replies, base: ReplayInputs([], at: [], written, nil, []).model).model

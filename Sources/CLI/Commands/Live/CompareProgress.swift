@@ -21,7 +21,7 @@ struct CompareProgress: Sendable {
     private var printedFaults: [Int: Set<Int64>] = [:]
     /// The index of the first step whose command was not printed yet.
     private var nextStep = 0
-    /// False once a stage has followed faults that are not those of the scenario.
+    /// False once the faults have turned out not to be those of the scenario.
     private(set) var isPlanned = true
 
     /// - Parameters:
@@ -65,17 +65,19 @@ struct CompareProgress: Sendable {
         for entry in entries { state.add(entry) }
         let stages = comparison.take(entries)
         var lines = newFaults()
-        // Several servers may be hit one by one, so the faults are judged only once they have an effect.
-        if !stages.isEmpty, isPlanned, !text.forecast.covers(comparison.steps, hitting: comparison.victims) {
+        // Several servers may be hit one by one, so the faults are judged only once they have an effect, or are over.
+        let isJudged = !stages.isEmpty || (phase != .disturbed && hasSeenFault && !comparison.steps.isEmpty)
+        if isJudged, isPlanned, !text.forecast.covers(comparison) {
             isPlanned = false
-            lines += say("This is not the fault of \(scenario.name). The result will have a forecast for it.")
+            lines += say("This is not the fault of \(scenario.name), so the forecast above does not apply.")
         }
-        // A manual failover is only seen once it is done, so its duration is unknown.
-        let isComparable = isPlanned && comparison.steps.first?.action.kind != .order
+        // The start of a manual failover or of a network fault is not visible.
+        let isComparable = isPlanned && !comparison.showsNetworkFault && comparison.steps.first?.action.kind != .order
         lines += stages.map { text.line(for: $0, isComparable: isComparable) }
         guard !isFinished else { return lines }
         let previous = phase
-        phase = tracker.phase(at: now, of: state, faults: comparison.steps.map(\.action), isPlanned: isPlanned)
+        let faults = comparison.showsNetworkFault ? [] : comparison.steps.map(\.action)
+        phase = tracker.phase(at: now, of: state, faults: faults, isPlanned: isPlanned)
         if previous == .beforeFault, hasSeenFault, comparison.steps.isEmpty {
             lines += say("The cluster shows trouble, although no server has stopped.")
         }

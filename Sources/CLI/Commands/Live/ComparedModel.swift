@@ -34,7 +34,7 @@ struct ComparedModel {
         brief.probes = 20
         brief.sample = 0
         let model = try AsynchronousWork.run { [brief] in
-            try await LiveModel.read([node], as: "cluster", options: brief, connection: connection)
+            try await LiveModel.read([node], as: "\(node)", options: brief, connection: connection)
         }
         if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }
         for remark in model.remarks { Console.error("note: \(remark)") }
@@ -78,6 +78,17 @@ struct ComparedModel {
         self.check = survey.check
     }
 
+    /// The scenario of that name, or the default one.
+    func scenario(named name: String?) throws -> Scenario {
+        do { return try input.scenario(name, of: loaded) } catch var error as ModelError where check == nil {
+            // An imported model has no files that the user could look at.
+            for index in error.diagnostics.indices where error.diagnostics[index].location == loaded.location {
+                error.diagnostics[index].location = .start(of: loaded.model.name)
+            }
+            throw error
+        }
+    }
+
     /// The model and the scenario with all of the cluster's settings, as the replay will have them. Nil if they are
     /// the same, or if the scenario does not suit that model.
     func withClusterSettings(_ scenario: Scenario) -> (model: SystemModel, scenario: Scenario)? {
@@ -96,7 +107,8 @@ struct ComparedModel {
             let model = loaded.model
             let cluster = loaded.understood.first { $0.subject == "cluster" }?.text ?? model.engine.rawValue
             let timeout = Phrase.setting(Double(model.conf.nodeTimeout) * 1e6)
-            return ["Imported the cluster: \(cluster), node timeout \(timeout)."]
+            let down = model.servers.down.isEmpty ? "" : " (\(Phrase.count(model.servers.down.count, "server")) down)"
+            return ["Imported the cluster: \(cluster)\(down), node timeout \(timeout)."]
         }
         let sentence =
             "Read from the servers, in place of the model's assumptions: \(replaced.joined(separator: ", "))."

@@ -67,23 +67,21 @@ struct ForecastText: Sendable {
             return "The forecast before the fault was for \(forecast.scenario.name). This result simulates the fault "
                 + "that was recorded instead."
         }
-        let promotion = replay.stages.first { $0.stage == .promoted && $0.wasReached }
-        let before =
-            promotion == nil
-            ? "a write downtime of \(Self.median(forecast.downtime))"
-            : "\(Self.median(forecast[.promoted])) to the promotion"
+        let isPromoted = replay.stages.contains { $0.stage == .promoted && $0.wasReached }
+        let promotion = isPromoted ? "\(Self.median(forecast[.promoted])) to the promotion, and " : ""
         let reason: String
         if first.action.kind == .order {
             reason =
                 "It counted from your command, which a recording can't show. This result counts from the estimated "
                 + "start of the handover."
-        } else if steps.contains(where: { $0.action.duration != nil }) {
-            reason = "It had to estimate when the server comes back. This result takes that time from the recording."
         } else {
-            reason =
-                "It was for any server and any moment. This result is for the server that was hit"
-                + (replay.isConditionedOnPings ? ", and for the pings that the recording shows before the fault." : ".")
+            var facts = ["the server that was hit"]
+            if replay.isConditionedOnPings { facts.append("the times of the last pings") }
+            if steps.count > 1 { facts.append("the time of each step") }
+            if steps.contains(where: { $0.action.duration != nil }) { facts.append("the time of the return") }
+            reason = "That was for the scenario in general. This result takes \(Phrase.list(facts)) from the recording."
         }
-        return "The forecast before the fault was \(before). \(reason)"
+        let downtime = forecast.downtime.share > 0 ? "\(Self.median(forecast.downtime)) of downtime" : "no recovery"
+        return "Before the fault, \(Phrase.count(forecast.runCount, "run")) forecast \(promotion)\(downtime). \(reason)"
     }
 }
