@@ -246,6 +246,55 @@ struct PlanTests {
         #expect(plan.fits[0].podsWithVolumes.reason?.contains("Insufficient cpu") == true)
     }
 
+    @Test("A brief plan has the same limits, and schedules only the cluster's own pods")
+    func brief() throws {
+        let model = try Self.model { $0.reads.value = 30 }
+        let plans = [false, true].map { CapacityPlan(model, seed: 1, runCount: 1, isBrief: $0) }
+        #expect(plans[0].limits.map(\.factor) == plans[1].limits.map(\.factor))
+        #expect(plans[1].answers.map(\.situation) == ["now", "one child writes"])
+        #expect(plans[1].fits.map(\.podsWithVolumes.most) == [6])
+    }
+
+    @Test("Every limit is where a plain bisection finds it")
+    func limitsByBisection() throws {
+        let model = try Self.model()
+        for forecast in LimitForecast.all(of: model) {
+            func exceeds(_ amounts: Demand) -> Bool {
+                model.limits(amounts).contains { $0.name == forecast.limit.name && $0.ratio > 1 }
+            }
+            let factor = Bisection.first(in: 1e-6...1e6, within: 1 + 1e-9) { exceeds(model.demand.scaled(by: $0)) }
+            let months = LimitForecast.firstMonth { exceeds(model.demand.after(months: $0)) }
+            #expect(abs(1 / forecast.factor - 1 / (factor ?? .infinity)) <= 1e-8 / forecast.factor)
+            #expect(abs((forecast.months ?? -1) - (months ?? -1)) < 1e-5, "\(forecast.limit.name)")
+        }
+    }
+
+    @Test("The search for a limit takes few steps on a smooth ratio, and finds a jump too")
+    func firstExcess() throws {
+        var positions: Set<Double> = []
+        let smooth = LimitForecast.firstExcess(in: 1e-6...1e6) { position in
+            positions.insert(position)
+            return position * position / 7
+        }
+        #expect(abs(try #require(smooth) / 7.0.squareRoot() - 1) < 2e-9 && positions.count <= 18)
+        let jump = LimitForecast.firstExcess(in: 1e-6...1e6) { $0 < 3 ? $0 / 10 : $0 }
+        #expect(abs(try #require(jump) / 3 - 1) < 2e-9)
+        #expect(LimitForecast.firstExcess(in: 1...9) { _ in 2 } == 1)
+        #expect(LimitForecast.firstExcess(in: 1...9) { _ in 1 } == nil)
+    }
+
+    @Test("The highest traffic is the same whether or not its search begins at a similar cluster's")
+    func requestForecast() throws {
+        let today = try #require(RequestForecast(try Self.model(), seed: 1))
+        let same = try #require(RequestForecast(try Self.model(), seed: 1, near: today))
+        #expect(same.highestTraffic == today.highestTraffic)
+        let strict = try Self.model { $0.expectations.latency = 0.0003 }
+        let alone = try #require(RequestForecast(strict, seed: 1))
+        let near = try #require(RequestForecast(strict, seed: 1, near: today))
+        #expect(alone.highestTraffic < 0.9 * today.highestTraffic)
+        #expect(abs(near.highestTraffic - alone.highestTraffic) <= 0.05 * alone.highestTraffic)
+    }
+
     @Test("A lost worker takes no pods, not even those that tolerate a cordon")
     func fitWithTolerations() throws {
         var deployment = try #require(try Self.model().model.kubernetes)

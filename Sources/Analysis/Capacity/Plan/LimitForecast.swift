@@ -16,33 +16,70 @@ package struct LimitForecast: Sendable {
     package var headroom: Double { factor - 1 }
     package var isExceeded: Bool { factor < 1 }
 
-    private static let maxMonths = 600.0
+    /// The next 50 years. A bisection is geometric and can't start at 0, so the months are shifted by one.
+    private static let shiftedMonths = 1.0...601
     private static let largestFactor = 1e6
     private static let precision = 1 + 1e-9
+    private static let coarsePrecision = 1.05
+    private static let maxSecants: Int = 8
 
     /// Every limit that formulas can compute.
     package static func all(
         of model: CapacityModel, in groups: [CapacityModel.LimitGroup] = CapacityModel.LimitGroup.allCases
     ) -> [LimitForecast] {
         groups.flatMap { group in
-            model.limits(model.demand, group).map { LimitForecast($0, of: model, in: group) }
+            // The searches for a group's limits begin with the same workloads.
+            var byFactor: [Double: [LimitUse]] = [:]
+            var byMonth: [Double: [LimitUse]] = [:]
+            return model.limits(model.demand, group).map { limit in
+                func ratio(at position: Double, _ known: inout [Double: [LimitUse]], _ amounts: () -> Demand) -> Double
+                {
+                    let limits = known[position] ?? model.limits(amounts(), group)
+                    known[position] = limits
+                    return limits.first { $0.name == limit.name }?.ratio ?? 0
+                }
+                let factor = firstExcess(in: 1e-6...largestFactor) { factor in
+                    ratio(at: factor, &byFactor) { model.demand.scaled(by: factor) }
+                }
+                let month = firstExcess(in: shiftedMonths) { month in
+                    ratio(at: month, &byMonth) { model.demand.after(months: month - 1) }
+                }
+                return LimitForecast(limit, factor: factor ?? .infinity, months: month.map { $0 - 1 }, of: model)
+            }
         }
     }
 
-    /// A limit computed by a formula.
-    private init(_ limit: LimitUse, of model: CapacityModel, in group: CapacityModel.LimitGroup) {
-        self.limit = limit
-        func exceeds(_ amounts: Demand) -> Bool {
-            model.limits(amounts, group).first { $0.name == limit.name }.map { $0.ratio > 1 } ?? false
+    /// The position at which a ratio begins to exceed 1, as `Bisection.first` finds it, but in a third of the steps.
+    ///
+    /// Most ratios are smooth near that position, so secants continue a coarse bisection. If one jumps there, as when a
+    /// hash table doubles, the bisection resumes.
+    static func firstExcess(in range: ClosedRange<Double>, ratio: (Double) -> Double) -> Double? {
+        var low = range.lowerBound
+        let coarse = Bisection.first(in: range, within: coarsePrecision) { position in
+            if ratio(position) > 1 { return true }
+            low = position
+            return false
         }
-        factor =
-            Bisection.first(in: 1e-6...Self.largestFactor, within: Self.precision) {
-                exceeds(model.demand.scaled(by: $0))
-            } ?? .infinity
+        guard var high = coarse else { return nil }
+        var (previous, last) = (low, high)
+        let margin = precision.squareRoot()
+        for _ in 0..<maxSecants where high > low * precision {
+            let root = last + (1 - ratio(last)) * (last - previous) / (ratio(last) - ratio(previous))
+            guard root.isFinite else { break }
+            (previous, last) = (last, min(max(root, low * margin), high / margin))
+            if ratio(last) > 1 { high = last } else { low = last }
+        }
+        return Bisection.first(in: low...high, within: precision) { ratio($0) > 1 }
+    }
+
+    /// A limit computed by a formula.
+    private init(_ limit: LimitUse, factor: Double, months: Double?, of model: CapacityModel) {
+        self.limit = limit
+        self.factor = factor
+        self.months = months
         let uncertainty = model.throughputUncertainty
         let hasRange = limit.name == LimitUse.threadName && factor.isFinite
         factorInterval = hasRange ? Interval(low: factor / uncertainty, high: factor * uncertainty) : nil
-        months = Self.firstMonth { exceeds(model.demand.after(months: $0)) }
     }
 
     /// A limit found by a simulation that scaled reads and writes.
@@ -59,7 +96,6 @@ package struct LimitForecast: Sendable {
 
     /// The first month in which a condition holds; 0 if it does today, even if a shrinking workload ends it later.
     package static func firstMonth(where holds: (Double) -> Bool) -> Double? {
-        // The bisection is geometric and can't start at 0, so the months are shifted by one.
-        Bisection.first(in: 1...(maxMonths + 1), within: precision) { holds($0 - 1) }.map { $0 - 1 }
+        Bisection.first(in: shiftedMonths, within: precision) { holds($0 - 1) }.map { $0 - 1 }
     }
 }

@@ -53,7 +53,9 @@ struct TradeOffs {
             Figure(costOf: other.report.loaded.model, comparedWith: today.report.loaded.model),
         ]
         let survivors = survivorsToday.value { SurvivorFigures(today.onlyEvent) }
-        return survivors.figures(with: SurvivorFigures(other.onlyEvent)) + figures.compactMap(\.self)
+        let isToday = other.report.study.assessment === today.report.study.assessment
+        return survivors.figures(with: isToday ? survivors : SurvivorFigures(other.onlyEvent))
+            + figures.compactMap(\.self)
     }
 
     /// A figure for which higher is worse.
