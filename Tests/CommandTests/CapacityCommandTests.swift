@@ -153,6 +153,21 @@ struct CapacityCommandTests {
         #expect(nobody.errors.contains("no server answers"))
     }
 
+    @Test("Keys without a source are not called assumed, and a misplaced growth gets a hint")
+    func writtenWorkload() throws {
+        let scratch = try Scratch()
+        func size(_ spec: String) throws -> Tool.Result {
+            let head = "apiVersion: rehearse/v1\nkind: Demand\nmetadata: {name: x}\n"
+            return try Tool.run(Self.command + ["--demand", scratch.write("demand.yaml", head + "spec: {\(spec)}\n")])
+        }
+        func assumesKeys(_ spec: String) throws -> Bool {
+            try size(spec).output.replacing(/\s+/, with: " ").contains("Assumed: 20,000 keys")
+        }
+        #expect(try !assumesKeys("keys: 20000") && assumesKeys("keys: {value: 20000, source: guess}"))
+        let misplaced = try size("keys: 20000, growth: 5%/month")
+        #expect(misplaced.status != 0 && misplaced.errors.contains("--set demand.growth=5%/month"), "\(misplaced)")
+    }
+
     @Test("The fit is unknown until environment.yaml states the hosts' resources")
     func hosts() throws {
         let scratch = try Scratch()

@@ -51,6 +51,16 @@ struct WhatIfLoadTests {
         #expect(stated.status == 2 && text(stated).contains("WORSE p99 latency"), "\(stated)")
     }
 
+    @Test func theLatencyTargetCanBeTheFirstLimit() throws {
+        let reads = ["--set", "demand.reads=100k"]
+        let capacity = try Tool.run(["capacity", Tool.twoNodes, "--runs", "2"] + reads)
+        #expect(text(capacity).contains("First limit: the latency target"), "\(capacity)")
+        let unrelated = try ask("timeout=4s", of: Tool.twoNodes, reads)
+        #expect(text(unrelated).contains(/(same|similar) first capacity limit latency target in/), "\(unrelated)")
+        let busier = try ask("traffic=3x kill-master", of: Tool.twoNodes, reads)
+        #expect(text(busier).contains(/nearer first capacity limit latency target .*exceeded/), "\(busier)")
+    }
+
     @Test func thePeakIsNeverCalledToday() throws {
         let result = try ask("traffic=3x kill-master --set peak=2x", of: Self.cache)
         #expect(text(result).contains("are for the peak") && !result.output.contains("today"), "\(result)")

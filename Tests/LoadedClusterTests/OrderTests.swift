@@ -116,6 +116,26 @@ struct OrderTests {
             try #require(smaller.addedMonthlyCost) < -300 && cluster.answer(adding: #require(smaller.set)).fits == true)
     }
 
+    @Test("Fewer shards are advised only if they meet the latency target even with slow servers")
+    func fewerShards() throws {
+        func shards(reads: String) throws -> Int? {
+            var cluster = DrawnCluster(workerMemory: "64Gi", memory: "16Gi")
+            cluster.settings = ["shards=6", "demand.keys=2M", "demand.reads=\(reads)", "demand.prices.memory=4"]
+            return try cluster.answer().order?.smaller?.shards
+        }
+        #expect(try #require(try shards(reads: "6k")) < 6)
+        #expect(try shards(reads: "160k") == 6)
+    }
+
+    @Test("A growing cluster's pods shrink only if the order is for a stated time")
+    func growingKeepsPods() throws {
+        var cluster = DrawnCluster(workerMemory: "32Gi", memory: "4Gi")
+        cluster.settings = ["demand.keys=1M", "demand.reads=240k", "demand.prices.memory=4"]
+        #expect(try #require(cluster.answer().cures?.first).serverMemory < 0x1p32)
+        cluster.settings.append("demand.growth=5%/month")
+        #expect(try #require(cluster.answer().cures).allSatisfy { $0.serverMemory >= 0x1p32 })
+    }
+
     @Test("A setting that is enough is the only option")
     func maxClients() throws {
         let result = try DrawnCluster(settings: ["demand.keys=1M", "demand.connections=12000"]).answer()

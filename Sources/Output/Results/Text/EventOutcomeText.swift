@@ -48,6 +48,7 @@ extension ClusterOverview.Event {
 
 extension RolloutResult {
     package static func time(_ seconds: Double) -> String {
-        seconds < 1 ? "less than 1 s" : Phrase.workingTime(seconds * 1e9)
+        if seconds >= 7200, seconds.isFinite { return "\(Digits.shortest(seconds / 3600, 1)) h" }
+        return seconds < 1 ? "less than 1 s" : Phrase.workingTime(seconds * 1e9)
     }
 }
