@@ -160,7 +160,7 @@ extension Scenario {
         var spared: [String] = []
         if model.kubernetes != nil { spared.append("the kubelet") }
         if model.isOnNFS { spared.append("NFS") }
-        if !spared.isEmpty, drops.contains(where: \.isGrey) {
+        if !spared.isEmpty, !drops.allSatisfy(\.stopsAllConnections) {
             clauses.append("only the servers' ports are hit, not \(Phrase.list(spared, "or"))")
         }
         return clauses
