@@ -38,7 +38,7 @@ extension ClusterSimulation {
             (losesPower(target, step) ?? "\(location(target)) loses power, with \(targetNames) on it")
                 + durationClause(duration)
         case .dropPackets(let target, let drop, let duration):
-            "\(location(target)) loses \(describe(drop)), with \(targetNames) on it" + durationClause(duration)
+            describe(drop, of: target, targetNames) + durationClause(duration)
         case .cutNode(let target, let duration):
             (isCutOff(target, step) ?? "\(location(target)) is cut off, with \(targetNames) on it")
                 + durationClause(duration)
@@ -83,6 +83,13 @@ extension ClusterSimulation {
             "redis-cli moves \(amount.map { "\($0)" } ?? "all") slots from \(targetNames) to \(partners)"
                 + (duration > 0 ? ", which takes \(durationText(duration))" : "")
         default: ""
+        }
+    }
+
+    private func describe(_ drop: PacketDrop, of target: Target, _ targetNames: String) -> String {
+        switch target {
+        case .process, .pod, .masters, .replicas: "\(targetNames) loses \(describe(drop))"
+        default: "\(location(target)) loses \(describe(drop)), with \(targetNames) on it"
         }
     }
 
