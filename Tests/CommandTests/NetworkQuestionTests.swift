@@ -22,7 +22,8 @@ struct NetworkQuestionTests {
 
     private func run(_ command: String, _ words: String, runs: Int = 8) throws -> Tool.Result {
         let scratch = try Scratch()
-        try Self.environment.write(to: scratch.url.appending(path: "environment.yaml"), atomically: true, encoding: .utf8)
+        try Self.environment.write(
+            to: scratch.url.appending(path: "environment.yaml"), atomically: true, encoding: .utf8)
         let arguments: [String] = words.split(separator: " ").map(String.init)
         let result = try Tool.run([command, scratch.url.path, "--runs", "\(runs)"] + arguments)
         withExtendedLifetime(scratch) {}
