@@ -114,6 +114,20 @@ struct CompareTests {
         for part in parts { #expect(result.output.contains(part), "\(result.output) \(result.errors)") }
     }
 
+    @Test("A scenario's name or file needs no model")
+    func scenarioAlone() throws {
+        let result = try SingleServer.shell(
+            """
+            \(Self.oneShard)
+            printf 'apiVersion: rehearse/v1\\nkind: Scenario\\nmetadata: {name: x}\\nspec:\\n  question: Why?\\n' >x.yaml
+            echo '  timeline: [{at: 0s, freeze: {role: master, for: 2s}}]' >>x.yaml
+            for word in freeze-master x.yaml; do
+                start $word --force; kill -9 $TOOL; grep -c 'Now freeze' ../shown
+            done
+            """)
+        #expect(result.output == "1\n1\n", "\(result)")
+    }
+
     @Test("The servers' settings replace assumed ones, except for a gate")
     func assumptions() throws {
         let result = try SingleServer.shell(

@@ -9,6 +9,7 @@ import RedisCluster
 import Replay
 import Requests
 import Results
+import SavedText
 import SceneCapture
 import SystemModel
 import Wording
@@ -90,7 +91,15 @@ struct CompareCommand: ParsableCommand {
     /// A single word that names no file is a scenario.
     private var words: PositionalArguments { PositionalArguments(system.words, ifNone: "") }
 
-    private var hasModel: Bool { words.paths != [""] || system.chartOptions.chart != nil }
+    private var paths: [String] { words.paths.filter { !$0.isEmpty } }
+
+    private var hasModel: Bool { !paths.allSatisfy(Self.isScenarioFile) || system.chartOptions.chart != nil }
+
+    private static func isScenarioFile(_ path: String) -> Bool {
+        guard path != "-", !SourceFile.isPiped(path), let file = try? SourceFile.read(path) else { return false }
+        let kinds = file.lines.filter { $0.hasPrefix("kind:") }
+        return !kinds.isEmpty && kinds.allSatisfy { $0.contains("Scenario") }
+    }
 
     func run() throws {
         // Check that the files can be written before the user injects a fault.
@@ -151,7 +160,9 @@ struct CompareCommand: ParsableCommand {
             if let input, let written {
                 try ComparedModel(input, written, replies: replies, keepsAssumptions: gate.condition != nil)
             } else {
-                try ComparedModel(importing: node, connection, overrides: system.overrides, demand: system.demand.file)
+                try ComparedModel(
+                    importing: node, connection, scenarioFiles: paths, overrides: system.overrides,
+                    demand: system.demand.file)
             }
         return (model, cluster.conf.nodeTimeout)
     }

@@ -28,7 +28,10 @@ struct ComparedModel {
     private(set) var check: ModelCheck?
 
     /// Imports a model into memory. No keys are sampled, and nothing is written.
-    init(importing node: ServerAddress, _ connection: ConnectionOptions, overrides: [String], demand: String?) throws {
+    init(
+        importing node: ServerAddress, _ connection: ConnectionOptions, scenarioFiles: [String], overrides: [String],
+        demand: String?
+    ) throws {
         var brief = ImportOptions()
         brief.watch = .seconds(1)
         brief.probes = 20
@@ -44,7 +47,8 @@ struct ComparedModel {
             files.generated[path] = GeneratedText(
                 SourceFile(path: path, text: file.text), title: "\(node)", editedFile: path)
         }
-        input = try ClusterInput(paths, overrides: overrides, demand: demand, files: files, host: Terminal())
+        input = try ClusterInput(
+            paths + scenarioFiles, overrides: overrides, demand: demand, files: files, host: Terminal())
         loaded = try input.loadForSimulation()
     }
 
