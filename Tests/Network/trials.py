@@ -36,8 +36,9 @@ def run_lab(options: argparse.Namespace, setting: Setting, server: str, engine: 
         options.rehearse, "lab", *setting.arguments(engine), "--hosts", str(HOSTS), "--server", server,
         "--trials", str(options.trials - finished), "--jobs", str(CLUSTERS_PER_LAB), "--settle", "30s",
         "--interval", "500ms", "-o", str(folder)]
-    lab = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
-    print(f"{engine} {setting.name}\n{lab.stdout}", flush=True)
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as lab:
+        for line in lab.stdout or []:
+            print(f"{engine} {setting.name}: {line}", end="", flush=True)
     return lab.returncode == 0
 
 

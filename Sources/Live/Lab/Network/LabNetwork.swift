@@ -1,7 +1,6 @@
 import Glibc
 import OperatingSystem
 import Randomness
-import RedisClient
 import SystemModel
 
 /// A network in which packets can be dropped. Needs root.
@@ -143,16 +142,8 @@ struct LabNetwork: Sendable {
         }
     }
 
-    /// Replaces the faults in effect, in one transaction. Returns the moment just after the change.
-    func setFaults(_ faults: [NetworkFault]) async throws -> Moment {
-        let command = [program, "netns", "exec", name, try LabNetwork.filterProgram(), "-f", "-"]
-        let script = PacketFilter.script(faults, exempt: controlAddress)
-        // Waiting on a queue leaves the threads of Swift's tasks to the other trials.
-        return try await EventQueue().run {
-            guard let reason = LabNetwork.failure(of: command, input: script) else { return Moment.now }
-            throw LabError(
-                "nft can't drop packets", reason,
-                instead: "check that this kernel has nftables for bridges (CONFIG_NF_TABLES_BRIDGE)")
-        }
+    func startFilter(_ directory: LabDirectory) throws(LabError) -> PacketFilter {
+        let nft = [program, "netns", "exec", name, try LabNetwork.filterProgram()]
+        return try PacketFilter(nft, exempt: controlAddress, directory)
     }
 }

@@ -2,7 +2,7 @@ import SystemModel
 
 /// Checks that a lab can carry out a scenario.
 enum Feasibility {
-    /// The shortest phase of a flapping link, in ns. Each change of the packet filter takes tens of ms.
+    /// The shortest phase of a flapping link, in ns. A trial's steps may come up to 100 ms late.
     private static let shortestFlap: Int64 = 200_000_000
 
     /// Throws for the first step that can't be injected into processes on this machine.
@@ -21,7 +21,7 @@ enum Feasibility {
     private static func check(_ action: Action) throws(LabError) {
         if let flapping = action.packetDrop?.flapping, min(flapping.down, flapping.up) < shortestFlap {
             throw LabError(
-                "a link that flaps this fast", "a lab can't change its packet filter in time",
+                "a link that flaps this fast", "a lab can't time its steps that precisely",
                 instead: "make down and up at least \(shortestFlap / 1_000_000)ms")
         }
         switch action {

@@ -32,6 +32,7 @@ package actor Trial {
     /// The network fault of each step that has one, and the steps whose fault is in effect.
     private var networkFaults: [Int: NetworkFault] = [:]
     private var droppingSteps: Set<Int> = []
+    private var filter: PacketFilter?
     private var probe: WriteProbe?
     private var actions: [TrialEvent] = []
     /// The time of the first step, on the monotonic clock.
@@ -59,24 +60,37 @@ package actor Trial {
     /// Injects the steps and observes until no more events are expected, or until the scenario's horizon.
     package func run() async throws -> TrialOutcome {
         let initialRoles = try await cluster.currentRoles()
-        guard let timeout = WriteProbe.timeout(for: scenario) else { return try await observe(initialRoles) }
-        let probe = WriteProbe(
-            WriteProbe.shards(initialRoles), at: await cluster.addresses,
-            from: try await cluster.network().clientAddress, timeout: timeout)
-        self.probe = probe
         do {
-            // The client's connections are open and busy when the fault begins.
-            try await Task.sleep(for: .seconds(1))
-            try await cluster.awaitCondition("the lab's client can't write", .seconds(10)) {
-                probe.isWriting ? nil : "a shard refuses its writes"
-            }
+            try await prepareNetworkFaults(initialRoles)
             let outcome = try await observe(initialRoles)
-            await probe.stop()
+            await stopNetworkTools()
             return outcome
         } catch {
-            await probe.stop()
+            await stopNetworkTools()
             throw error
         }
+    }
+
+    /// Starts the packet filter and the client, if the scenario needs them.
+    private func prepareNetworkFaults(_ roles: [LabCluster.Role]) async throws {
+        guard scenario.timeline.contains(where: \.action.needsPacketFilter) else { return }
+        let network = try await cluster.network()
+        filter = try network.startFilter(cluster.directory)
+        try await filter?.set([])
+        guard let timeout = WriteProbe.timeout(for: scenario) else { return }
+        let probe = WriteProbe(
+            WriteProbe.shards(roles), at: await cluster.addresses, from: network.clientAddress, timeout: timeout)
+        self.probe = probe
+        // The client's connections are open and busy when the fault begins.
+        try await Task.sleep(for: .seconds(1))
+        try await cluster.awaitCondition("the lab's client can't write", .seconds(10)) {
+            probe.isWriting ? nil : "a shard refuses its writes"
+        }
+    }
+
+    private func stopNetworkTools() async {
+        await probe?.stop()
+        await filter?.close()
     }
 
     private func observe(_ initialRoles: [LabCluster.Role]) async throws -> TrialOutcome {
@@ -247,7 +261,7 @@ package actor Trial {
     }
 
     private func updatePacketFilter() async throws -> Moment {
-        try await cluster.network().setFaults(droppingSteps.sorted().compactMap { networkFaults[$0] })
+        try await filter?.set(droppingSteps.sorted().compactMap { networkFaults[$0] }) ?? .now
     }
 
     private func scheduleStart(of targets: [Int], newAddress: Bool, at time: Int64) {
