@@ -35,7 +35,7 @@ package actor LabCluster {
     ) async throws(LabError) {
         let directory = try LabDirectory(for: binary)
         do {
-            (site, servers) = try LabCluster.prepare(model, hosts: hosts, directory, &rng)
+            (site, servers, rng) = try await LabCluster.prepare(model, hosts: hosts, directory, rng).get()
         } catch {
             await directory.close()
             throw error
@@ -51,10 +51,28 @@ package actor LabCluster {
         startDelays = (0..<model.shape.nodes).map { _ in Int64(rng.uniform() * LabCluster.pingCycle) }
     }
 
+    /// Setting up a network can take seconds on a busy host. It therefore runs on a queue, where it delays no other
+    /// trial's steps.
     private static func prepare(
-        _ model: SystemModel, hosts: Int, _ directory: LabDirectory, _ rng: inout RandomStream
-    ) throws(LabError) -> (LabSite, [LabServer]) {
-        var site = try LabSite(model, hosts: hosts, directory, &rng)
+        _ model: SystemModel, hosts: Int, _ directory: LabDirectory, _ rng: RandomStream
+    ) async -> Result<(LabSite, [LabServer], RandomStream), LabError> {
+        await withCheckedContinuation { continuation in
+            EventQueue().execute {
+                var rng = rng
+                do throws(LabError) {
+                    var site = try LabSite(model, hosts: hosts, directory, &rng)
+                    let servers = try place(model, in: &site, directory)
+                    continuation.resume(returning: .success((site, servers, rng)))
+                } catch {
+                    continuation.resume(returning: .failure(error))
+                }
+            }
+        }
+    }
+
+    private static func place(
+        _ model: SystemModel, in site: inout LabSite, _ directory: LabDirectory
+    ) throws(LabError) -> [LabServer] {
         var servers: [LabServer] = []
         for index in 0..<model.shape.nodes {
             let home = try directory.make("\(index)")
@@ -63,7 +81,7 @@ package actor LabCluster {
                 address: try site.newAddress(of: index))
             servers.append(server)
         }
-        return (site, servers)
+        return servers
     }
 
     /// The servers' starts are spread randomly over this time, in ns. Each server pings a random peer once a second,
