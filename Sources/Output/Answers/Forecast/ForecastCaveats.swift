@@ -8,8 +8,15 @@ import Wording
 /// Explanations of a forecast that answers another question than the user may expect.
 extension ForecastReport {
     var caveats: [String]? {
-        let sentences = [verdict?.caveat, emptyWorkers].compactMap(\.self) + stepsNotSimulated
+        let sentences = [verdict?.caveat, emptyWorkers, clientsOfCut].compactMap(\.self) + stepsNotSimulated
         return sentences.isEmpty ? nil : sentences
+    }
+
+    /// Says where the clients of a complete cut are. Other network faults have that among their own notes.
+    private var clientsOfCut: String? {
+        guard !scenario.isPartialNetworkFault else { return nil }
+        let clauses: [String] = scenario.networkAssumptions(in: model, parameterPrefix: "--set scenario.")
+        return clauses.isEmpty ? nil : "Assumed: \(clauses.joined(separator: "; "))."
     }
 
     /// A warning if the first steps hit workers without servers. Later steps are left out, because pods may have moved

@@ -54,7 +54,7 @@ struct NetworkFaultText {
         }
     }
 
-    /// The effect on clients: "requests wait over 1 s or fail for 98 s of the fault's 120 s (82 %)".
+    /// The effect on clients: "requests wait over 1 s or fail for 98 s, or 82 % of the fault's 120 s".
     var stall: String {
         let symptom: String = clientTimeout.map { "requests wait over \(Phrase.setting($0)) or fail" } ?? "writes stop"
         guard median.isFinite else { return "\(symptom) until the network is repaired" }
@@ -66,8 +66,8 @@ struct NetworkFaultText {
         guard median <= duration else {
             return "\(symptom) for \(Self.time(median)), which outlasts the fault's \(Phrase.setting(duration))"
         }
-        return "\(symptom) for \(Self.time(median)) of the fault's \(Phrase.setting(duration)) "
-            + "(\(Phrase.use(median / duration)))"
+        return "\(symptom) for \(Self.time(median)), or \(Phrase.use(median / duration)) of the fault's "
+            + Phrase.setting(duration)
     }
 
     /// Nil if replicas keep up.
@@ -79,6 +79,11 @@ struct NetworkFaultText {
 
     /// The predicate of a sentence about the fault.
     var effect: String { "causes \(failover), and \(stall)" }
+
+    /// The same for a headline with several events.
+    var shortEffect: String {
+        "causes \(failover) and \(median.isFinite ? "\(Self.time(median)) of downtime" : "downtime until it ends")"
+    }
 
     /// The result in a cell of a table.
     var brief: String {
@@ -123,7 +128,7 @@ extension FailoverRemedy {
     var obstacle: String? {
         switch self {
         case .command: nil
-        case .noReplica: "No failover can help: a master has no replica outside the fault. Repair the network."
+        case .noReplica: "No failover can end it: a master has no replica outside the fault. Repair the network."
         case .noEffect: "CLUSTER FAILOVER does not help in the simulation, even with FORCE. Repair the network."
         }
     }
@@ -156,6 +161,9 @@ extension Scenario {
             clauses.append("clients are outside (\(parameterPrefix)clients=both shows the writes lost inside)")
         } else {
             clauses.append("clients are outside")
+        }
+        if let timeout = drops.filter(\.isGrey).map(\.clientTimeout).min() {
+            clauses.append("a wait over \(Phrase.setting(Double(timeout))) is downtime")
         }
         var spared: [String] = []
         if model.kubernetes != nil { spared.append("the kubelet") }

@@ -211,6 +211,13 @@ struct ChainReader {
     /// The `--set` options for the event's parameters, after checking that the scenario accepts them together.
     private func overrides(of event: AskedEvent, _ template: Scenario) throws(QuestionError) -> [String] {
         let extras: [String] = template.extraParameters
+        let ends: [AskedEvent.Parameter] = ["from", "to"].compactMap { event[$0] }
+        if event.isNetworkFault, ends.count == 1, let end = ends.first,
+            let other = template.parameters.first(where: { ["from", "to"].contains($0.name) && $0.value != end.value })
+        {
+            throw question.error(
+                at: end.position, "name both ends of the link", use: ["from=\(end.value)", "to=\(other.value)"])
+        }
         let parameters: [AskedEvent.Parameter] = event.parameters.filter { !extras.contains($0.name) }
         let texts: [String] = try parameters.map { parameter throws(QuestionError) in
             try override(parameter, of: event, template, extras: extras)
@@ -251,6 +258,11 @@ struct ChainReader {
                     at: [parameter.position, event.position],
                     "\(event.name) has no duration; \(freeze) keeps a server away for a time",
                     use: [freeze, "for=\(parameter.value)"])
+            }
+            if event.cutsWorker, let other = parameter.networkEvent, parameter.position != event.position {
+                throw question.error(
+                    at: [parameter.position, event.position], "it is a parameter of \(other)",
+                    use: [other, "\(parameter.name)=\(parameter.value)"])
             }
             let accepted = names.isEmpty ? "no parameters" : "only \(Phrase.list(names))"
             // In a form such as `drain=10min`, the event and its parameter are one word.

@@ -16,6 +16,8 @@ struct EventDescriptions {
     let alternative: WhatIfSide.Results
     /// The IDs of the named events.
     let events: [String]
+    /// False if the question is about today's cluster alone.
+    let hasChange: Bool
 
     func add(to cluster: inout DiffResult.Cluster) {
         cluster.figures = cluster.figures?.map { figure in
@@ -52,14 +54,17 @@ struct EventDescriptions {
         _ network: NetworkFaultText, _ line: ClusterOverview.Event, _ result: FaultResult, _ cell: inout Cell
     ) {
         let lostWrites: Double = result.runs.map(\.outcome.writesLost).reduce(0, +) / Double(result.runs.count)
-        let loss: String? = lostWrites >= 1 ? "\(Phrase.amount(lostWrites.rounded())) writes are lost" : nil
+        let loss: String? = lostWrites >= 1 ? "clients lose \(Phrase.count(Int(lostWrites.rounded()), "write"))" : nil
         let costs: [String] = [network.lagClause, loss].compactMap(\.self)
         let remarks: [String] = Cell.remarks(on: line)
         cell.text = ([network.brief] + remarks).joined(separator: ", ")
-        // The headline has room for the details of one event.
-        let inHeadline: [String] = events.count == 1 ? costs + remarks : []
-        cell.effect = network.effect + (inHeadline.isEmpty ? "" : " (\(inHeadline.joined(separator: "; ")))")
-        var details: [String] = events.count == 1 ? [] : costs
+        // The headline has room for the details only if it is about one event, and compares nothing.
+        let hasRoom: Bool = events.count == 1 && !hasChange
+        let inHeadline: [String] = hasRoom ? costs + remarks : []
+        cell.effect =
+            (events.count == 1 ? network.effect : network.shortEffect)
+            + (inHeadline.isEmpty ? "" : " (\(inHeadline.joined(separator: "; ")))")
+        var details: [String] = hasRoom ? [] : costs
         if let detail = cell.detail { details.append(detail) }
         if events.count == 1, let delay = network.retransmissions { details.append(delay) }
         cell.detail = details.isEmpty ? nil : details.joined(separator: "; ")
@@ -71,7 +76,7 @@ struct EventDescriptions {
         for id in events {
             guard let event = alternative.events[id] else { continue }
             let remedy: String? = event.remedy?.intervention.map { intervention in
-                let advice = "Without a failover, \(intervention.title.lowercasedFirst) to end the trouble."
+                let advice = "If no failover comes, \(intervention.title.lowercasedFirst)."
                 return [advice, intervention.risk].compactMap(\.self).joined(separator: " ")
             }
             for case let note? in [EventEndings(event.result.runs).text, remedy ?? event.remedy?.obstacle] {

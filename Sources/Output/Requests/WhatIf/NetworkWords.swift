@@ -76,3 +76,8 @@ extension AskedEvent {
         return event
     }
 }
+
+extension AskedEvent.Parameter {
+    /// The network fault that takes this parameter, if any.
+    package var networkEvent: String? { NetworkWords.event(taking: name) }
+}

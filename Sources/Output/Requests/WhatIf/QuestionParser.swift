@@ -57,7 +57,9 @@ private struct QuestionParser {
         let value = word[equals...].dropFirst().trimmed
         if let parameter = parameter(named: name, value: value) {
             try read(AskedEvent.Parameter(position: position, name: parameter, value: value))
-        } else if let event = event(named: name), let parameter = parameter(withValue: value, of: event) {
+        } else if let event = event(named: name),
+            let parameter = parameter(withValue: value, of: event) ?? (event == "packet-loss" ? "loss" : nil)
+        {
             // A short form, such as `drain=node1` or `packet-loss=5%`.
             add(AskedEvent(position: position, name: event))
             add(AskedEvent.Parameter(position: position, name: parameter, value: value))
