@@ -178,7 +178,9 @@ package struct WhatIfSurvey {
             cluster.notes?.insert(note, at: 0)
         }
         let ids: [String] = alternative.description.events
-        EventDescriptions(today: consequences.today, alternative: consequences.alternative, events: ids, hasChange: question.hasChange).add(
+        EventDescriptions(
+            today: consequences.today, alternative: consequences.alternative, events: ids, hasChange: question.hasChange
+        ).add(
             to: &cluster)
         cluster.notes?.insert(contentsOf: question.hints, at: 0)
         // No step of the plan repairs a network.
