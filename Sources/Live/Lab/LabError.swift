@@ -25,6 +25,12 @@ extension LabError {
         LabError(what, String(cString: strerror(code)), instead: "fix the cause, or choose another location")
     }
 
+    static func late(_ what: String, byMilliseconds delay: Int64) -> LabError {
+        LabError(
+            "\(what) came \(delay) ms late", "this host is too busy",
+            instead: "raise the lab's priority (nice -n -10) or use fewer --jobs")
+    }
+
     static func ofApplication(_ why: String, instead: String) -> LabError {
         var error = LabError("the application is not using the cluster", why, instead: instead)
         error.isApplication = true

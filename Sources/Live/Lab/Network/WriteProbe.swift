@@ -20,6 +20,8 @@ final class WriteProbe: Sendable {
         var addresses: [ServerAddress]
         /// For each shard, the times of its successful writes, in µs of the monotonic clock.
         var successes: [[Int64]]
+        /// The longest time by which the probe has woken up late.
+        var longestDelay: Int64 = 0
         var isStopped = false
     }
 
@@ -27,6 +29,9 @@ final class WriteProbe: Sendable {
     private static let interval: Int64 = 50_000
     /// A shard is in trouble once two writes in a row have not succeeded.
     private static let patience: Int64 = 2 * interval + interval / 2
+
+    /// A longer delay of the probe itself would count as a stall of the servers.
+    private static let tolerance: Int64 = 250_000
 
     private let shards: [Shard]
     private let source: String
@@ -79,8 +84,10 @@ final class WriteProbe: Sendable {
         return state.withLock { $0.successes.allSatisfy { now - ($0.last ?? 0) < WriteProbe.patience } }
     }
 
-    /// The stalls from a moment until now.
-    func stalls(since fault: Moment) -> Stalls {
+    /// The stalls from a moment until now. Throws if the probe has been too late to measure them.
+    func stalls(since fault: Moment) throws(LabError) -> Stalls {
+        let delay: Int64 = state.withLock { $0.longestDelay }
+        guard delay <= WriteProbe.tolerance else { throw .late("a write of the lab's client", byMilliseconds: delay / 1000) }
         let start = Int64(fault.monotonic / 1000)
         let successes: [[Int64]] = state.withLock { $0.successes }.map { times in times.map { $0 - start } }
         return Stalls(successes: successes, until: WriteProbe.now - start, timeout: timeout)
@@ -111,6 +118,7 @@ final class WriteProbe: Sendable {
             let wakeTime: Int64 = waiting.reduce(nextRound) { min($0, ($1.waitingSince ?? now) + timeout) }
             var descriptors: [pollfd] = waiting.map(\.descriptor)
             poll(&descriptors, nfds_t(waiting.count), Int32(clamping: (max(0, wakeTime - now) + 999) / 1000))
+            state.withLock { $0.longestDelay = max($0.longestDelay, WriteProbe.now - wakeTime) }
             for (link, descriptor) in zip(waiting, descriptors) where descriptor.revents != 0 {
                 let time = WriteProbe.now
                 switch link.advance(at: time) {

@@ -37,6 +37,7 @@ package final class LabDirectory: Sendable {
             rmdir(path)
             throw .system("/bin/sh can't be started", error.code)
         }
+        cleanupProcess.inheritPriority()
         self.path = path
         pipe = Mutex(ends.writer)
     }

@@ -123,7 +123,7 @@ package actor Trial {
             try await Task.sleep(until: start + .nanoseconds(wakeTime), tolerance: .zero)
         }
         readLogs()
-        let stalls = actions.first.flatMap { probe?.stalls(since: $0.moment) }
+        let stalls = try actions.first.flatMap { try probe?.stalls(since: $0.moment) }
         let victims = await names(progress.victims)
         return TrialOutcome(
             fault: fault, end: elapsed / 1000, milestones: progress.milestones, victims: progress.victims,
@@ -140,9 +140,7 @@ package actor Trial {
         guard let action = actions.first, let firstOfTrial = self.actions.first else { return }
         let delay = Int64(clamping: action.moment.monotonic - firstOfTrial.moment.monotonic) - due
         guard delay > Trial.tolerance else { return }
-        throw LabError(
-            "\(action.displayName) came \(delay / 1_000_000) ms late", "this host is too busy",
-            instead: "raise the lab's priority (nice -n -10) or use fewer --jobs")
+        throw .late(action.displayName, byMilliseconds: delay / 1_000_000)
     }
 
     private func readLogs() {
