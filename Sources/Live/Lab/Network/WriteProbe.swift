@@ -87,7 +87,9 @@ final class WriteProbe: Sendable {
     /// The stalls from a moment until now. Throws if the probe has been too late to measure them.
     func stalls(since fault: Moment) throws(LabError) -> Stalls {
         let delay: Int64 = state.withLock { $0.longestDelay }
-        guard delay <= WriteProbe.tolerance else { throw .late("a write of the lab's client", byMilliseconds: delay / 1000) }
+        guard delay <= WriteProbe.tolerance else {
+            throw .late("a write of the lab's client", byMilliseconds: delay / 1000)
+        }
         let start = Int64(fault.monotonic / 1000)
         let successes: [[Int64]] = state.withLock { $0.successes }.map { times in times.map { $0 - start } }
         return Stalls(successes: successes, until: WriteProbe.now - start, timeout: timeout)
