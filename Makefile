@@ -166,8 +166,8 @@ pictures: reports/overview.html report-tools
 bench: bench-overview bench-watch venv-dependencies
 	$(BUILT)/rehearse-bench
 
-## Times the overview of 6 to 300 pods, `availability`, `diff` and a design. AGAINST names a build of 02e8ed39, to which
-## the goals refer. CHART adds a Helm chart, and CASE selects the cases with that word in their name.
+## Times the overview of 6 to 300 pods, `availability`, `diff` and a design. AGAINST names another build to compare
+## with. CHART adds a Helm chart, and CASE selects the cases with that word in their name.
 bench-overview: build
 	@packaging/compile rehearse-bench
 	$(BUILT)/rehearse-bench --overview $(REHEARSE) $(AGAINST:%=--against %) $(CHART:%=--chart %) $(CASE:%=--case %)

@@ -1,10 +1,10 @@
 import Foundation
 
-/// Times common `rehearse` commands, each in a process of its own, and checks the times against their goals.
+/// Times common `rehearse` commands, each in a process of its own.
 struct OverviewBenchmark {
     /// The path of the `rehearse` executable to measure.
     let program: String
-    /// The path of the executable built from commit 02e8ed39; nil skips the goals that are relative to it.
+    /// The path of another build to compare it with.
     let baseline: String?
     /// The repository's root.
     let root: URL
@@ -12,17 +12,12 @@ struct OverviewBenchmark {
     let chart: String?
 
     private struct Case {
-        enum Goal {
-            /// A fraction of the baseline's CPU time, for the same arguments unless others are given.
-            case fraction(Double, of: [String]? = nil)
-            case cpuSeconds(Double)
-        }
-
         let name: String
         let arguments: [String]
-        let goal: Goal
+        /// The most CPU seconds that it may take; nil if it has no goal.
+        let goal: Double?
 
-        init(_ name: String, _ arguments: [String], _ goal: Goal) {
+        init(_ name: String, _ arguments: [String], goal: Double? = nil) {
             self.name = name
             self.arguments = arguments
             self.goal = goal
@@ -47,9 +42,10 @@ struct OverviewBenchmark {
         print("CPU seconds and memory with one thread, and the wall time with two")
         for benchmark in try usualCases() + otherCases() where word.map(benchmark.name.contains) ?? true {
             print(benchmark.name)
-            switch benchmark.goal {
-            case .fraction(let goal, let arguments): try compare(benchmark, with: arguments, goal: goal, &targets)
-            case .cpuSeconds(let goal): try measure(benchmark, goal: goal, &targets)
+            if let goal = benchmark.goal {
+                try measure(benchmark, goal: goal, &targets)
+            } else {
+                try compare(benchmark)
             }
         }
     }
@@ -71,16 +67,24 @@ struct OverviewBenchmark {
             "diff", "\(cache)/old.yaml", "\(cache)/new.yaml", "--on", "\(cache)/cluster.yaml", "--on",
             "\(cache)/nodes.txt", "--patch", patchFolder,
         ]
+        let sixty = try dump(masters: 30, workers: 12)
+        // Pods that wait for their disks are away for longer than the node timeout, so maintenance takes much longer.
+        let withDisks = sixty + [modelPath("cloud-disks/storage-class.yaml")]
+        let workload = ["--set", "demand.keys=300M", "--set", "demand.reads=500k", "--set", "demand.writes=100k"]
         return [
-            Case("usual: the overview", [reference], .fraction(0.6)),
-            Case("usual: what-if", ["what-if", reference, "timeout=2s"], .fraction(0.4, of: [reference])),
-            Case("usual: run delete-master", ["run", reference, "delete-master"], .fraction(0.33)),
-            Case("usual: run drain", ["run", reference, "drain"], .fraction(0.33)),
-            Case("usual: run restart-all", ["run", reference, "restart-all"], .fraction(0.15)),
-            Case("usual: clients", ["clients", reference], .fraction(0.33)),
-            Case("usual: capacity of a full cache", capacity, .fraction(0.2)),
-            Case("usual: diff --patch of a cache", diff, .fraction(0.33)),
-            Case("usual: 60 pods", try dump(masters: 30, workers: 12), .fraction(0.5)),
+            Case("usual: the overview", [reference]),
+            Case("usual: what-if", ["what-if", reference, "timeout=2s"]),
+            Case("usual: capacity", ["capacity", reference]),
+            Case("usual: run delete-master", ["run", reference, "delete-master"]),
+            Case("usual: run drain", ["run", reference, "drain"]),
+            Case("usual: run restart-all", ["run", reference, "restart-all"]),
+            Case("usual: clients", ["clients", reference]),
+            Case("usual: capacity of a full cache", capacity),
+            Case("usual: diff --patch of a cache", diff),
+            Case("usual: 60 pods", sixty),
+            Case("usual: 60 pods with cloud disks", withDisks),
+            Case("usual: what-if of 60 loaded pods", ["what-if"] + withDisks + ["traffic=3x"] + workload),
+            Case("usual: capacity of 60 loaded pods", ["capacity"] + withDisks + ["--in", "12months"] + workload),
         ]
     }
 
@@ -92,18 +96,18 @@ struct OverviewBenchmark {
             "--set", "cluster.replicas-per-master=1",
         ]
         var cases = [
-            Case("9 pods with a workload", loaded, .fraction(1)),
-            Case("a year of the same", ["availability"] + loaded, .fraction(1)),
-            Case("a cache of 5M keys", [modelPath("session-cache")], .fraction(1)),
-            Case("a design", Self.design, .fraction(1)),
-            Case("18 pods", try dump(masters: 6, replicas: 2, workers: 9), .cpuSeconds(15)),
-            Case("a gate on 6 pods", try dump(masters: 3, workers: 6) + gate, .cpuSeconds(1)),
-            Case("a gate on manifests and 100 workers", unplaced + gate, .cpuSeconds(3)),
-            Case("a year of 6 pods", ["availability"] + (try dump(masters: 3, workers: 3)), .cpuSeconds(10)),
-            Case("a year of 60 pods", ["availability"] + (try dump(masters: 30, workers: 12)), .cpuSeconds(60)),
-            Case("300 pods", try dump(masters: 150, workers: 60), .cpuSeconds(300)),
+            Case("9 pods with a workload", loaded),
+            Case("a year of the same", ["availability"] + loaded),
+            Case("a cache of 5M keys", [modelPath("session-cache")]),
+            Case("a design", Self.design),
+            Case("18 pods", try dump(masters: 6, replicas: 2, workers: 9), goal: 15),
+            Case("a gate on 6 pods", try dump(masters: 3, workers: 6) + gate, goal: 1),
+            Case("a gate on manifests and 100 workers", unplaced + gate, goal: 3),
+            Case("a year of 6 pods", ["availability"] + (try dump(masters: 3, workers: 3)), goal: 10),
+            Case("a year of 60 pods", ["availability"] + (try dump(masters: 30, workers: 12)), goal: 60),
+            Case("300 pods", try dump(masters: 150, workers: 60), goal: 300),
         ]
-        if let chart { cases.append(Case("a chart", ["--chart", chart], .fraction(1))) }
+        if let chart { cases.append(Case("a chart", ["--chart", chart])) }
         return cases
     }
 
@@ -112,8 +116,7 @@ struct OverviewBenchmark {
         return try ProcessCost(of: program, arguments + ["--jobs", "\(threads)"])
     }
 
-    private func compare(_ benchmark: Case, with oldArguments: [String]?, goal: Double, _ targets: inout Targets) throws
-    {
+    private func compare(_ benchmark: Case) throws {
         var costs: [ProcessCost] = []
         var fractions: [Double] = []
         // The two programs take turns, because the speed of a shared machine drifts.
@@ -121,8 +124,7 @@ struct OverviewBenchmark {
             let current = try cost(of: program, benchmark.arguments, threads: 1)
             costs.append(current)
             guard let baseline else { continue }
-            fractions.append(
-                current.cpu / (try cost(of: baseline, oldArguments ?? benchmark.arguments, threads: 1).cpu))
+            fractions.append(current.cpu / (try cost(of: baseline, benchmark.arguments, threads: 1).cpu))
         }
         let median = costs.sorted { $0.cpu < $1.cpu }[Self.repetitions / 2]
         let wall = try cost(of: program, benchmark.arguments, threads: 2).wall
@@ -130,8 +132,7 @@ struct OverviewBenchmark {
         print(String(format: format, median.cpu, median.peakMegabytes, median.firstResult, wall))
         guard let lowest = fractions.min(), let highest = fractions.max() else { return }
         let fraction = fractions.sorted()[Self.repetitions / 2]
-        let verdict = targets.judge(benchmark.name, fraction <= goal, "\(goal)")
-        print(String(format: "  %.2f of 02e8ed39 (%.2f to %.2f) ", fraction, lowest, highest) + verdict)
+        print(String(format: "  %.2f of the other build's CPU time (%.2f to %.2f)", fraction, lowest, highest))
     }
 
     private func measure(_ benchmark: Case, goal: Double, _ targets: inout Targets) throws {

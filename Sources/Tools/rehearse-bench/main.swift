@@ -15,8 +15,8 @@ let usage = """
 
     --nodes N simulates a few seconds of an idle cluster of N servers, and prints the CPU time per second.
 
-    --overview times that build of rehearse on clusters of 6 to 300 pods instead. With --against and a build of
-    02e8ed39, the goals are fractions of that build's times.
+    --overview times that build of rehearse on clusters of 6 to 300 pods instead. --against also gives the times as
+    fractions of those of another build.
     --chart adds the overview of that Helm chart, which needs helm.
 
     --watch measures the CPU and memory of that build's `watch` with 60 idle servers. It needs redis-server.
