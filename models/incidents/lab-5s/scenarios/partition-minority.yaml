@@ -5,7 +5,7 @@ spec:
   question: A master is cut off from the five other servers, not from its clients, for 40 s. When does it stop taking writes, and what of them is lost?
   timeline:
     - at: 0s
-      cut: {node: c-1, for: 40.217s}
+      cut: {node: c-1, for: 40.217s, clients: both}
   until: {atMost: 60s}
   observed:
     source: "Ss0Mae/redis-ha-chat-lab, docs/results.md section 1 (five runs) and docs/timelines/20260905-002601-cluster.md (one)"
