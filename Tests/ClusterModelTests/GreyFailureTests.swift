@@ -45,9 +45,10 @@ struct GreyFailureTests {
     func `a master that loses the bus is replaced`(only: PacketDrop.Traffic) {
         for outcome in outcomes(PacketDrop(only: only)) {
             #expect(outcome.promoted && outcome.recovered)
-            #expect(downtime(outcome) < 15 && outcome.writesLost <= 1)
-            // Clients still reach it until it gives up itself.
-            if only == .incoming || only == .outgoing { #expect(downtime(outcome) > 5) }
+            // With a working data port, clients write to the master until it gives up, near the failover.
+            let isUnreachable = only == .incoming || only == .outgoing
+            #expect((isUnreachable ? 5...15 : 0...5).contains(downtime(outcome)))
+            #expect(outcome.writesLost <= (isUnreachable ? 1 : 40))
         }
     }
 

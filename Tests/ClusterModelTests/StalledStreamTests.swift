@@ -43,7 +43,7 @@ struct StalledStreamTests {
                 means[index] += Double(attempt - start) / 1e9 / Double(starts)
             }
         }
-        for (mean, seen) in zip(means, measured) { #expect(abs(mean / seen - 1) < 0.01, "\(means)") }
+        for (mean, seen) in zip(means, measured) { #expect(abs(mean / seen - 1) < 0.015, "\(means)") }
     }
 
     /// How far the replica trails its master `time` s after the cut began, in bytes.

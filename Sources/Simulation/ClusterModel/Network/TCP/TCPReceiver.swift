@@ -6,6 +6,8 @@ struct Acknowledgement {
     var later: UInt64 = 0
     /// When the packet was sent whose timestamp is echoed, ns.
     var echo: Int64 = 0
+    /// It answers a segment that had arrived before (D-SACK).
+    var reportsDuplicate = false
 }
 
 /// The receiving half of one end of a TCP connection. Segments are numbered from 0, and times are ns.
@@ -21,6 +23,7 @@ struct TCPReceiver {
     /// (__tcp_ack_snd_check).
     mutating func accept(_ segment: Int, at time: Int64) -> Bool {
         if segment == state.next || segment == state.next - 1 { state.echo = time }
+        state.reportsDuplicate = segment < state.next
         guard segment >= state.next else { return true }
         let isUrgent = segment > state.next || state.later != 0 || timer != .max
         state.later |= 1 << (segment - state.next)
@@ -39,6 +42,7 @@ struct TCPReceiver {
     /// The acknowledgement for a packet that leaves now.
     mutating func acknowledge() -> Acknowledgement {
         timer = .max
+        defer { state.reportsDuplicate = false }
         return state
     }
 }

@@ -31,6 +31,9 @@ struct TCPSender {
     /// When the probe or the timeout is due; `.max` if everything is acknowledged.
     private(set) var timer = Int64.max
     private var isProbeNext = false
+    /// The end of the last probe, while it is unknown whether that repaired a loss. No other probe is sent meanwhile
+    /// (tlp_high_seq).
+    private var probeEnd: Int?
 
     init(roundTrip: Int64, usesNagle: Bool) {
         self.roundTrip = roundTrip
@@ -83,17 +86,21 @@ struct TCPSender {
             timeouts += 1
             window = 1
             lost = Self.lowBits(sent - acknowledged) & ~arrived
-            recoveryEnd = sent
+            beginRecovery()
             restartTimer(at: time)
             return nil
         }
         isProbeNext = false
+        probeEnd = sent
         timer = KernelTimer.end(of: timeout, setAt: time)
         lastBurst = 1 << (sent - acknowledged - 1)
         return Burst(first: acknowledged, mask: lastBurst)
     }
 
     mutating func receive(_ acknowledgement: Acknowledgement, at time: Int64) {
+        if let end = probeEnd, acknowledgement.next >= (acknowledgement.reportsDuplicate ? end : end + 1) {
+            probeEnd = nil
+        }
         let advance = acknowledgement.next - acknowledged
         let known = Self.lowBits(advance) | acknowledgement.later << advance
         let news = known & ~arrived
@@ -122,7 +129,12 @@ struct TCPSender {
         guard acknowledged >= recoveryEnd else { return }
         reduceThreshold()
         window = threshold
+        beginRecovery()
+    }
+
+    private mutating func beginRecovery() {
         recoveryEnd = sent
+        probeEnd = nil
     }
 
     /// CUBIC keeps 70 % of the window.
@@ -136,7 +148,7 @@ struct TCPSender {
             timer = .max
             return
         }
-        isProbeNext = acknowledged >= recoveryEnd
+        isProbeNext = acknowledged >= recoveryEnd && probeEnd == nil
         let slack: Int64 = sent - acknowledged == 1 ? RoundTripEstimate.minTimeout : .milliseconds(2)
         timer = KernelTimer.end(of: isProbeNext ? min(2 * estimate.smoothed + slack, timeout) : timeout, setAt: time)
     }
