@@ -1,6 +1,9 @@
+import Answers
 import Assessment
 import ClusterModel
 import Randomness
+import Requests
+import Results
 import Statistics
 import SystemModel
 import Testing
@@ -86,6 +89,13 @@ struct ClientRetryTests {
         // The link is up from 2 to 3 s, but an open connection retries at 1.7 and 3.3 s.
         let flapping = PacketDrop.Flapping(down: 2 * Self.second, up: Self.second)
         #expect(try longestGap(of: "lettuce", in: PacketDrop(flapping: flapping)) > 6)
+    }
+
+    @Test("The answer for packet loss gives the longest gap, not the end of the fault")
+    func headline() throws {
+        let options = try StudyOptions(model: "two-hosts", runs: 2)
+        let result = try ClientsResult.answer(options, scenario: "packet-loss", clients: ["lettuce"]).result
+        #expect(result.study.answer.hasPrefix("In packet-loss, the longest gap between two writes to a shard is "))
     }
 
     @Test("Timeouts end the retries")

@@ -64,9 +64,26 @@ struct ClientsReport {
         return "\(lead); \(slowest.client.name) \(predicate)\(others)."
     }
 
+    /// The headline of a fault in which some packets get through; nil for any other event. It gives the longest gap,
+    /// because even a slight loss delays some commands until the fault ends.
+    private func greyAnswer(_ study: ClientStudy) -> String? {
+        func gap(_ row: ClientStudy.Row) -> Double { row.busy.longest.p50.value }
+        func text(_ row: ClientStudy.Row) -> String {
+            "\(gap(row).isFinite ? Phrase.duration(gap(row)) : "unending") with \(row.client.name)"
+        }
+        guard study.event.scenario.timeline.contains(where: { $0.action.packetDrop?.isGrey == true }),
+            let fastest = study.rows.min(by: { gap($0) < gap($1) }), gap(fastest).isFinite,
+            let slowest = study.rows.max(by: { gap($0) < gap($1) })
+        else { return nil }
+        let gaps = fastest.client.name == slowest.client.name ? [slowest] : [fastest, slowest]
+        return "In \(study.event.scenario.name), the longest gap between two writes to a shard is "
+            + "\(gaps.map(text).joined(separator: " and ")) (p50). The table shows until when commands fail or take "
+            + "more than 100 ms."
+    }
+
     /// The headline of one fault: when the servers, the fastest client and the slowest client recover.
     private func answer(_ answer: Answer) -> String {
-        if let sentence = plannedAnswer(answer.study) { return sentence }
+        if let sentence = plannedAnswer(answer.study) ?? greyAnswer(answer.study) { return sentence }
         let name = answer.scenario.name
         guard let serverRecovery = answer.study.servers,
             let fastest = answer.study.rows.min(by: { $0.back.p50.value < $1.back.p50.value }),
