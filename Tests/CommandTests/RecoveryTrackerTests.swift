@@ -120,7 +120,7 @@ struct RecoveryTrackerTests {
     @Test func aGreyFaultEndsAtTheHorizonEvenIfItPausesBriefly() {
         let suspected = Cluster(flags: [0: .pfail])
         let seen = phases(
-            [(0, Self.kill)],
+            [(0, .link(.process(0), .all, delay: nil, duration: nil))],
             [(10, suspected, []), (20, Cluster(), []), (30, Cluster(), []), (31, suspected, []), (211, suspected, [])])
         #expect(seen == [.disturbed, .settling, .settling, .disturbed, .notRecovered])
     }

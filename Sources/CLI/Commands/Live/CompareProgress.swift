@@ -67,7 +67,7 @@ struct CompareProgress: Sendable {
         var lines = newFaults()
         // Several servers may be hit one by one, so the faults are judged only once they have an effect, or are over.
         let isJudged = !stages.isEmpty || (phase != .disturbed && hasSeenFault && !comparison.steps.isEmpty)
-        if isJudged, isPlanned, !text.forecast.covers(comparison) {
+        if isJudged, isPlanned, !isFinished, !text.forecast.covers(comparison) {
             isPlanned = false
             lines += say("This is not the fault of \(scenario.name), so the forecast above does not apply.")
         }
@@ -134,7 +134,7 @@ struct CompareProgress: Sendable {
         case .awaitingFault: return "The cluster works. Waiting for the rest of the scenario."
         case .awaitingReturn: return "The cluster works. Waiting for the missing server to come back."
         case .recovered: return "The cluster has recovered, so the recording ends.\(stillAway)"
-        case .notRecovered: return "The cluster has not recovered within \(horizon), so the recording ends.\(stillAway)"
+        case .notRecovered: return "The cluster has not recovered within \(horizon), so the recording ends."
         }
     }
 
