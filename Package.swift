@@ -488,7 +488,7 @@ let package = Package(
         tests("LiveModelTests", ["LiveModel", "Patching", "ScratchModels"]),
         tests("RequestTapTests", ["RequestTap"]),
         tests("LabTests", ["Lab", "Scenarios"]),
-        tests("ReplayTests", ["Replay", "Scenarios"]),
+        tests("ReplayTests", ["Answers", "ScratchModels"]),
         tests("AdviceTests", ["Answers", "ScratchModels"]),
         tests("AvailabilityTests", ["Answers", "ScratchModels"]),
         tests("ExperimentTests", ["Experiments", "Scenarios"]),

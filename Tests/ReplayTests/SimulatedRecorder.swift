@@ -104,6 +104,17 @@ struct SimulatedRecorder {
         }
     }
 
+    /// With `cluster-announce-ip`, a restarted server lists itself at its new address.
+    private var announcesAddress: Bool { simulation.model.kubernetes?.clientEndpoint == .currentAddress }
+
+    private static func lines(_ lines: [ClusterView.Node], withOwnAddress address: NodeAddress?) -> [ClusterView.Node] {
+        lines.map { line in
+            var line = line
+            if let address, line.flags.has(.myself) { line.address = address }
+            return line
+        }
+    }
+
     private func views(
         of observer: Int, _ watch: Watch, until horizon: Int64, phase: Double
     ) -> [Recording.Entry] {
@@ -116,6 +127,8 @@ struct SimulatedRecorder {
         var previous: Int64?
         var isSilent = false
         var (isDead, run) = (false, 1)
+        var announced: NodeAddress?
+        var shown: [ClusterView.Node] { Self.lines(lines, withOwnAddress: announced) }
         var time = -lead + Int64(phase * Double(interval))
         while time <= horizon {
             while next < sights.count, sights[next].time <= time {
@@ -142,15 +155,16 @@ struct SimulatedRecorder {
                             watch.sights.last { $0.line.id == name && $0.observer != observer }?.line.address
                             ?? another.address
                         entries.append(.server(another))
+                        if announcesAddress { announced = another.address }
                     }
                     isDead = false
                 }
-                entries.append(.view(ObservedView(interval: span, observer: name, view: ClusterView(nodes: lines))))
+                entries.append(.view(ObservedView(interval: span, observer: name, view: ClusterView(nodes: shown))))
                 isSilent = false
                 changed = []
             } else if !changed.isEmpty {
-                let shown = changed.compactMap { id in lines.first { $0.id == id } }
-                entries.append(.change(ObservedChange(interval: span, observer: name, lines: shown, gone: [])))
+                let new = changed.compactMap { id in shown.first { $0.id == id } }
+                entries.append(.change(ObservedChange(interval: span, observer: name, lines: new, gone: [])))
                 changed = []
             }
             previous = time

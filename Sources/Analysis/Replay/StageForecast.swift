@@ -6,8 +6,6 @@ package import SystemModel
 /// When a scenario's stages are reached, as a recorder would see them, for any choice of victims.
 package struct StageForecast: Sendable {
     private let predictions: [Prediction]
-    /// The total time in which some shard accepts no writes, ns.
-    package let downtime: Prediction
 
     package init(model: SystemModel, scenario: Scenario, polling: Polling, options: ReplayOptions) {
         let seed = options.seed
@@ -15,20 +13,19 @@ package struct StageForecast: Sendable {
         let warmUps = SharedWarmUps()
         let runs = ThreadPool(size: options.jobs).map(0..<options.runCount, shouldStop: options.shouldStop) {
             ClusterSimulation(model: model, scenario: scenario, seed: seed, warmUps: warmUps)
-        } body: { simulation, index -> (stages: [Int64?], downtime: Int64) in
-            let outcome = simulation.watch(index, askedEvery: polling.views)
+        } body: { simulation, index -> [Int64?] in
+            _ = simulation.watch(index, askedEvery: polling.views)
             let unknown = NodeName(high: 0, middle: 0, low: 0)
             let names = simulation.watch.beginning.map { $0.myself ?? unknown }
             let seen = ReplaySimulation.seen(simulation, index, names: names, polling: polling)
             // The targets of operator commands remain observers.
             let faults = zip(timeline, simulation.watch.targets).filter { step, _ in step.action.kind != .order }
             let victims = Set(faults.flatMap { _, targets in targets })
-            return (Stage.allCases.map { $0.time(in: seen, victims: victims)?.before }, outcome.anySlotUnserved)
+            return Stage.allCases.map { $0.time(in: seen, victims: victims)?.before }
         }
         predictions = Stage.allCases.indices.map { stage in
-            Prediction(times: runs.compactMap { $0.stages[stage] }, runCount: runs.count)
+            Prediction(times: runs.compactMap { $0[stage] }, runCount: runs.count)
         }
-        downtime = Prediction(times: runs.map(\.downtime), runCount: runs.count)
     }
 
     package subscript(_ stage: Stage) -> Prediction { predictions[stage.rawValue] }

@@ -64,6 +64,29 @@ expect_downtime() {
     check "the downtime is within the limit" awk "BEGIN { exit !($measured <= $limit) }"
 }
 
+start_recorder() {
+    local seeds tls=()
+    mapfile -t seeds < <(list_pods | cut -d' ' -f3)
+    [ -z "${certificates:-}" ] || tls=(--tls --insecure --cert "$certificates/tls.crt" --key "$certificates/tls.key")
+    rm -f fault.jsonl
+    REDISCLI_AUTH=$password rehearse record "${seeds[@]}" "${tls[@]}" -o fault.jsonl </dev/null >>recorder.log 2>&1 &
+    recorder=$!
+    wait_until "every server is recorded" has_recorded_views "${#seeds[@]}"
+}
+
+has_recorded_views() { [ "$(grep -c '"kind":"view"' fault.jsonl)" -ge "$1" ]; }
+
+# Ends the recording, and replays it. Status 3 is allowed, because the servers of a shared machine may stall.
+expect_replay() {
+    local status=0
+    kill "$recorder"
+    wait "$recorder" || true
+    rehearse replay fault.jsonl --quiet -o json >replay.json || status=$?
+    jq -r '"replay: \(.verdict), \(.reasons[0])"' replay.json | tee -a summary
+    check "the replay does not disagree" grep -qx '[03]' <<<"$status"
+    check "the replay has the measured downtime" jq -e '.recordings[0].downtime.ended' replay.json
+}
+
 # Waits for writes to resume, and checks that they stopped for less than 1 s in all.
 expect_no_downtime() { expect_downtime 0; }
 

@@ -6,11 +6,13 @@
 delete_master() {
     local pod
     pod=$(first_master)
+    start_recorder
     begin_fault "delete the master $statefulset-$pod"
     kube delete pod "$statefulset-$pod"
     wait_until "the cluster is healthy again" is_healthy "$(pod_count)"
     expect_downtime "$1"
     expect_writes_kept
+    expect_replay
 }
 
 # restart_pods PROMISE
