@@ -1,4 +1,5 @@
 import Assessment
+import ClusterModel
 import ModelFile
 import Recording
 import RedisCluster
@@ -38,7 +39,8 @@ struct AdvisedStepTests {
         case .handOver: Trial(steps: [kind], inferred: handover)
         case .announceAddress: Trial(steps: [.handOver, kind], inferred: handover)
         case .shutdownFailover:
-            Trial(steps: [kind], overrides: ["engine=valkey:9.0"], inferred: ["ordered to fail over (force)", "killed"])
+            Trial(
+                steps: [kind], overrides: ["engine=valkey:9.0"], inferred: ["ordered to fail over (force)", "killed"])
         case .rejoin:
             Trial(
                 steps: [kind], events: [.deletePod(.all, graceSeconds: nil)], obstacle: "got new addresses together")
@@ -46,7 +48,9 @@ struct AdvisedStepTests {
         case .lazyFlush: Trial(overrides: ["replica-lazy-flush=yes"])
         case .failback, .mastersElsewhere, .failoverFirst:
             Trial(
-                events: [.failover(.process(3), .plain), .failover(.process(0), .plain), .failover(.process(3), .plain)],
+                events: [
+                    .failover(.process(3), .plain), .failover(.process(0), .plain), .failover(.process(3), .plain),
+                ],
                 inferred: ["ordered to fail over"])
         case .replicasElsewhere, .safeRoles:
             Trial(
@@ -55,7 +59,8 @@ struct AdvisedStepTests {
         // These change where the pods run, so that the loss of a worker ends in a failover.
         case .anotherWorker, .spareWorker, .shardSpread, .zoneSpread, .requiredAntiAffinity, .workerPerPod,
             .hostnameSpread, .anotherReplica:
-            Trial(events: [.crashNode(.process(0), duration: nil)], inferred: ["stopped answering (frozen, or cut off)"])
+            Trial(
+                events: [.crashNode(.process(0), duration: nil)], inferred: ["stopped answering (frozen, or cut off)"])
         // After these, a recorder sees an ordinary healthy cluster.
         case .connection, .moreMemory, .moreProcessor, .ownClaims: Trial()
         }
@@ -73,16 +78,21 @@ struct AdvisedStepTests {
         return try #require(candidate.patched).model
     }
 
-    @Test("A recording of a cluster with an advised step is replayed without a disagreement", arguments: Proposal.Kind.allCases)
+    @Test(
+        "A recording of a cluster with an advised step is replayed without a disagreement",
+        arguments: Proposal.Kind.allCases)
     func advisedStep(kind: Proposal.Kind) throws {
         let trial = Self.trial(of: kind)
         let model = try Self.advisedModel(trial)
         // A server that has voted does not vote for the same shard again within two node timeouts.
         let spacing: Int64 = 25_000_000_000
-        let timeline = trial.events.enumerated().map { Scenario.Step(at: Int64($0.offset) * spacing, action: $0.element) }
+        let timeline = trial.events.enumerated().map {
+            Scenario.Step(at: Int64($0.offset) * spacing, action: $0.element)
+        }
         let horizon = Int64(trial.events.count + 1) * spacing
         var recorder = SimulatedRecorder(
-            model, Scenario(name: "advised", question: "", parameters: [], timeline: timeline, horizon: horizon), seed: 8)
+            model, Scenario(name: "advised", question: "", parameters: [], timeline: timeline, horizon: horizon),
+            seed: 8)
         recorder.writesNotes = false
         recorder.statusInterval = recorder.interval
         recorder.version = ""

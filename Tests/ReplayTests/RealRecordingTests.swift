@@ -19,7 +19,8 @@ struct RealRecordingTests {
     private static func replay(_ recording: Recording, timeout: Int? = nil) throws -> (RecordingReplay, Judgement) {
         let replay = try RecordingReplay(
             recording, base: try ReplayModel.model(timeout.map { ["cluster-node-timeout=\($0)"] } ?? []),
-            held: timeout == nil ? [] : ["cluster-node-timeout"], options: ReplayOptions(runCount: 1000, seed: 2, jobs: 2))
+            held: timeout == nil ? [] : ["cluster-node-timeout"],
+            options: ReplayOptions(runCount: 1000, seed: 2, jobs: 2))
         return (replay, Judgement([replay], Agreement([replay])))
     }
 
@@ -42,7 +43,9 @@ struct RealRecordingTests {
         #expect(replay.downtime.isOver && (shortest - margin...longest + margin).contains(replay.downtime.total))
     }
 
-    @Test("A master that returns before any failover has downtime, and so does one without its replica", arguments: ["delete", "minreplicas"])
+    @Test(
+        "A master that returns before any failover has downtime, and so does one without its replica",
+        arguments: ["delete", "minreplicas"])
     func downtimeWithoutPromotion(name: String) throws {
         let (replay, _) = try Self.replay(Self.recording(name))
         #expect(!replay.stages[Stage.promoted.rawValue].wasReached)
@@ -83,7 +86,8 @@ struct RealRecordingTests {
     func noted() throws {
         var recording = try Self.recording("bus")
         let targets = Array(recording.observers.prefix(1))
-        recording.entries.append(.note(Note(at: 3_000_000, text: "", action: "dropPackets", targets: targets, mode: "bus")))
+        recording.entries.append(
+            .note(Note(at: 3_000_000, text: "", action: "dropPackets", targets: targets, mode: "bus")))
         let (replay, judgement) = try Self.replay(recording)
         #expect(replay.scenario.networkFault?.kind == .noted && judgement.verdict == .tooLittleData)
         #expect(judgement.reasons[0].contains("the cluster bus packets of \(targets[0].shortText)"))
