@@ -63,7 +63,7 @@ struct RealRecordingTests {
         "A grey failure is recognised wherever the recorder is",
         arguments: [
             ("bus", .bus), ("data", .dataPort), ("data-inside", .dataPort), ("in", .cut), ("out-inside", .cut),
-            ("large", .cut), ("loss50", .intermittent), ("loss70", .intermittent), ("loss50-spared", .bus),
+            ("large", .cut), ("loss50", .intermittent), ("loss70", .cut), ("loss50-spared", .bus),
             ("flap", .intermittent), ("flap-inside", .intermittent),
         ] as [(String, RecordedNetworkFault.Kind)])
     func grey(name: String, kind: RecordedNetworkFault.Kind) throws {

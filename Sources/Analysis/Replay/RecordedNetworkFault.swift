@@ -75,6 +75,9 @@ struct NetworkEvidence {
     private static let minIntermittentSilences: Int = 3
     /// The recorder reaches a server within this time of its return, after a connect that timed out, µs.
     private static let reconnectTime: Int64 = 3_000_000
+    /// A running server answers a waiting poll within this time, µs.
+    private static let answerTime: Int64 = 200_000
+    private static let causesOfCut: String = "a cut in one or both directions, an MTU black hole or heavy packet loss"
     /// Allows for pongs in flight, and for differences between the clocks, µs.
     private static let pongMargin: Int64 = 500_000
 
@@ -98,9 +101,8 @@ struct NetworkEvidence {
     /// - Parameter hasOtherCause: a crash, a freeze or a command was inferred. Signs that might also come from the
     ///   recorder's own connection, or from that cause, are then ignored.
     func fault(hasOtherCause: Bool) -> RecordedNetworkFault? {
-        if let fault = intermittentServer ?? suspectedWhileAnswering ?? heardWhileSilent ?? runningWhileSilent {
-            return fault
-        }
+        if let fault = intermittentServer ?? suspectedWhileAnswering ?? runningWhileSilent { return fault }
+        if let fault = heardWhileSilent ?? backBeforeAnswering { return fault }
         return hasOtherCause ? nil : silentButTrusted ?? lostReplicationLink ?? unexplainedChange
     }
 
@@ -183,7 +185,24 @@ struct NetworkEvidence {
             guard let suspicion else { continue }
             return RecordedNetworkFault(
                 .cut, "\(name(silence.node)) did not answer, but kept running and suspected \(name(suspicion.subject))",
-                causes: "a cut in one or both directions, an MTU black hole or heavy packet loss")
+                causes: Self.causesOfCut)
+        }
+        return nil
+    }
+
+    /// A peer heard a silent server again well before the recorder did, whose poll waited for TCP's next retry. A
+    /// process that was frozen answers both at once.
+    private var backBeforeAnswering: RecordedNetworkFault? {
+        for silence in timeouts where !silence.died {
+            guard let end = silence.ends else { continue }
+            let witness = flagChanges.first { change in
+                change.subject == silence.node && !change.isSuspicion && change.interval.after > silence.begins.before
+                    && end.after.microsecondsLater(than: change.interval.before) > Self.answerTime
+            }
+            guard let witness else { continue }
+            return RecordedNetworkFault(
+                .cut, "\(name(silence.node)) answered \(name(witness.observer)) again before it answered the recorder",
+                causes: Self.causesOfCut)
         }
         return nil
     }
