@@ -78,10 +78,10 @@ package struct ImpliedScenario: Sendable {
         ]
     }
 
-    /// Widens the time of a view change that follows an inferred command by the uncertainty of the command's
-    /// time. The simulation runs the command in the middle of its interval, and the error of that estimate must not
-    /// count as a disagreement. All times already allow for the uncertainty of the first step.
-    func allowingForUnseenCommands(_ seen: Seen) -> Seen {
+    /// Widens the time of a view change that follows an inferred command by the uncertainty of the command's time. The
+    /// simulation runs the command in the middle of its interval, and the error of that estimate must not count as a
+    /// disagreement. All times already allow for the uncertainty of the first step.
+    func widenedForCommands(_ seen: Seen) -> Seen {
         guard isInferred, let origin = steps.first?.middle else { return seen }
         // Gossip spreads the promotion to every node within this time, ns.
         let gossipTime: Int64 = 1_000_000_000

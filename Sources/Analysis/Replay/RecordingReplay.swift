@@ -81,13 +81,11 @@ package struct RecordingReplay: Sendable {
         let implied = ImpliedScenario(
             recording, names: names, model: reconstruction.model, nodeTimeout: reconstruction.nodeTimeoutSource)
         let fault = implied.fault ?? ObservedInterval(after: reconstruction.begins, before: reconstruction.begins)
-        let allChanges = RecordedViewChanges.of(recording, names: names, fault: fault).map(
-            implied.allowingForUnseenCommands)
+        let allChanges = RecordedViewChanges.of(recording, names: names, fault: fault).map(implied.widenedForCommands)
         let horizon = RecordingReplay.horizon(recording, implied, allChanges, fault)
         let seen = allChanges.filter { $0.shownBefore <= horizon }
             .sorted { ($0.before, $0.viewChange) < ($1.before, $1.viewChange) }
-        let runHorizon = RecordingReplay.runHorizon(
-            horizon, implied, seen, nodeTimeout: reconstruction.model.conf.nodeTimeout)
+        let runHorizon = Self.runHorizon(horizon, implied, seen, nodeTimeout: reconstruction.model.conf.nodeTimeout)
         let origin = implied.steps.first?.middle ?? reconstruction.begins
         let beginning = reconstruction.beginning(fault: origin)
         let simulation = ReplaySimulation(
