@@ -108,10 +108,9 @@ private struct RunPlan: Sendable {
             stallTimeout = max(stallTimeout, own.scenario.horizon - own.end)
             // The cluster looks settled between the steps of maintenance.
             let hasPauses = own.scenario.timeline.contains { [.maintenance, .creation].contains($0.action.kind) }
-            // So it does before it notices a network fault, whose end `SettlingObserver` otherwise waits for.
-            let actions: [Action] = own.scenario.timeline.map(\.action)
-            let hasEndlessDrop: Bool = actions.contains { $0.kind == .networkFault && $0.duration == nil }
-            if hasPauses || hasEndlessDrop {
+            // So it does before it notices a network fault, and afterwards while a replica waits for TCP's next retry.
+            let hasNetworkFault: Bool = own.scenario.timeline.contains { $0.action.kind == .networkFault }
+            if hasPauses || hasNetworkFault {
                 earliestEnd = max(own.scenario.horizon, own.end + SettlingObserver.interval)
             }
             work = own.scenario.maintenance
