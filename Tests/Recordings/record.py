@@ -3,8 +3,8 @@ namespace, inside a private one.
 
 Usage, as root: unshare --net --mount python3 record.py REHEARSE SERVER TRIAL[-POSITION] FILE
 
-TRIAL is a key of STEPS or DROPS, or `flap`. Packets are dropped between servers 0 and 5 and all others. POSITION is that
-of the recorder: `far` (the default) among the others, `inside` beside those two servers, or `spared` by the fault.
+TRIAL is a key of STEPS or DROPS, or `flap`. Packets are dropped between servers 0 and 5 and all others. POSITION is
+that of the recorder: `far` (the default) among the others, `inside` beside those two servers, or `spared` by the fault.
 To add the file: unpack real.tar.xz, and pack it again with `tar -cJf real.tar.xz --owner 0 --group 0 *.jsonl`.
 """
 
