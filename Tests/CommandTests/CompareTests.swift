@@ -152,6 +152,7 @@ struct CompareTests {
     func interrupted() throws {
         let result = try SingleServer.shell(
             """
+            redis-cli -h $HOST CLUSTER ADDSLOTSRANGE 0 16383 >/dev/null
             "$REHEARSE" compare $HOST '\(Tool.package.path)/\(Tool.sixProcesses)' --scenario kill-master \\
                 --replications 1000000 -o r.jsonl 2>errors & TOOL=$!
             until grep -q simulating errors; do kill -0 $TOOL || { cat errors; exit 9; }; sleep 0.05; done

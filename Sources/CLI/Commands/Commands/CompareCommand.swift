@@ -88,8 +88,10 @@ struct CompareCommand: ParsableCommand {
         }
     }
 
-    /// A single word that names no file is a scenario.
-    private var words: PositionalArguments { PositionalArguments(system.words, ifNone: "") }
+    /// A single word that names no file is a scenario, unless `--scenario` names one.
+    private var words: PositionalArguments {
+        PositionalArguments(system.words, ifNone: scenario == nil ? "" : nil)
+    }
 
     private var paths: [String] { words.paths.filter { !$0.isEmpty } }
 
