@@ -119,8 +119,8 @@ struct CompareTests {
         let result = try SingleServer.shell(
             """
             \(Self.oneShard)
-            printf 'apiVersion: rehearse/v1\\nkind: Scenario\\nmetadata: {name: x}\\nspec:\\n  question: Why?\\n' >x.yaml
-            echo '  timeline: [{at: 0s, freeze: {role: master, for: 2s}}]' >>x.yaml
+            printf 'apiVersion: rehearse/v1\\nkind: Scenario\\nmetadata: {name: x}\\n' >x.yaml
+            echo 'spec: {question: Why, timeline: [{at: 0s, freeze: {role: master, for: 2s}}]}' >>x.yaml
             for word in freeze-master x.yaml; do
                 start $word --force; kill -9 $TOOL; grep -c 'Now freeze' ../shown
             done

@@ -198,6 +198,9 @@ struct CompareCommand: ParsableCommand {
         if !progress.isQuiet, live.hasSeenFault {
             Console.error("simulating the recorded fault \(Phrase.count(runCount, "time"))")
         }
+        var options = options
+        // Without a fault there is nothing to forecast, so don't keep the user waiting.
+        if !live.hasSeenFault { options.runCount = 100 }
         var inputs = ReplayInputs(
             [output], at: [output], model.loaded, hasModel ? system.options.model : nil, model.input.absoluteOverrides)
         inputs.drift = model.survey

@@ -70,7 +70,9 @@ struct ForecastText: Sendable {
         let isPromoted = replay.stages.contains { $0.stage == .promoted && $0.wasReached }
         let promotion = isPromoted ? "\(Self.median(forecast[.promoted])) to the promotion, and " : ""
         let reason: String
-        if first.action.kind == .order {
+        if first.action.kind == .order, forecast[.failed].share >= 0.5 {
+            reason = "The model has no handover before the server stops. This result includes the one that was recorded."
+        } else if first.action.kind == .order {
             reason =
                 "It counted from your command, which a recording can't show. This result counts from the estimated "
                 + "start of the handover."
