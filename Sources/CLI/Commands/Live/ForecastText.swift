@@ -71,7 +71,8 @@ struct ForecastText: Sendable {
         let promotion = isPromoted ? "\(Self.median(forecast[.promoted])) to the promotion, and " : ""
         let reason: String
         if first.action.kind == .order, forecast[.failed].share >= 0.5 {
-            reason = "The model has no handover before the server stops. This result includes the one that was recorded."
+            reason =
+                "The model has no handover before the server stops. This result includes the one that was recorded."
         } else if first.action.kind == .order {
             reason =
                 "It counted from your command, which a recording can't show. This result counts from the estimated "
