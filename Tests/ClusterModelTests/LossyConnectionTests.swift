@@ -69,6 +69,17 @@ struct LossyConnectionTests {
         }
     }
 
+    /// Real sockets then had a timeout of 3 s.
+    @Test func `a lost answer to a SYN makes the first retransmission late`() throws {
+        let handshake = Handshake(at: 0, until: 5 * Self.second, syns: .forConnects(linear: 4)) { end, _, time in
+            end == .opener || time > 0
+        }
+        let start = try #require(handshake).end
+        var connection = LossyConnection(roundTrip: 200_000, after: handshake)
+        connection.write(2, from: .opener, at: start) { _, _, _ in false }
+        #expect((2 * Self.second...3 * Self.second).contains(connection.nextTimer - start))
+    }
+
     @Test func `everything that is written arrives in the end`() {
         var rng = RandomStream(key: 12)
         for _ in 0..<200 {

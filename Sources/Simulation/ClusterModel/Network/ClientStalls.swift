@@ -27,7 +27,7 @@ struct ClientStalls {
                 return fault.end(after: time) == nil || !rng.chance(fault.loss(of: packet, fromLeft: end == .acceptor))
             }
             guard let reply else { return stalls + [start..<ClusterSimulation.never] }
-            if reply - start > timeout { stalls.append(start..<reply) }
+            if reply > start, reply - start + Self.pause > timeout { stalls.append(start..<reply) }
             start = reply + Self.pause
         }
         return stalls
@@ -40,10 +40,10 @@ struct ClientStalls {
         var time = start
         repeat {
             if connection == nil {
-                let connected = LossyConnection.handshake(at: time, until: time + timeout, syns: syns, over: path)
-                time = connected ?? time + timeout
+                let connected = Handshake(at: time, until: time + timeout, syns: syns, over: path)
+                time = connected?.end ?? time + timeout
                 if connected == nil { continue }
-                connection = LossyConnection(roundTrip: roundTrip)
+                connection = LossyConnection(roundTrip: roundTrip, after: connected)
             }
             if let reply = connection?.exchange(at: time, until: time + timeout, over: path) { return reply }
             connection = nil

@@ -24,8 +24,17 @@ struct LossyLinks {
     }
 
     fileprivate var byKey: [Key: Link] = [:]
+    /// By opener and acceptor: the last connect, until its connection is first used.
+    fileprivate var handshakes: [SIMD2<Int>: Handshake] = [:]
 
-    mutating func removeAll() { byKey.removeAll(keepingCapacity: true) }
+    mutating func removeAll() {
+        byKey.removeAll(keepingCapacity: true)
+        handshakes.removeAll(keepingCapacity: true)
+    }
+
+    mutating func remember(_ handshake: Handshake, from opener: Int, to acceptor: Int) {
+        handshakes[SIMD2(opener, acceptor)] = handshake
+    }
 }
 
 /// The cluster bus over connections that lose packets. Times are simulated ns.
@@ -66,16 +75,24 @@ extension Network {
         _ events: inout EventList<Event>
     ) {
         let (opener, acceptor) = (Int(connections[id].opener), Int(connections[id].acceptor))
-        var link =
-            lossyLinks.byKey.removeValue(forKey: key(of: id))
-            ?? LossyLinks.Link(
-                connection: LossyConnection(roundTrip: roundTrip(opener, acceptor, at: time), openerUsesNagle: true))
+        var link = takeLink(id, from: opener, to: acceptor, at: time)
         let from: LossyConnection.End = toAcceptor ? .opener : .acceptor
         let end = withPath(from: opener, to: acceptor, data: Self.busData) { path in
             link.connection.write(LossyConnection.segments(forBytes: bytes), from: from, at: time, over: path)
         }
         link.pending.append(LossyLinks.Pending(from: from, end: end, message: message))
         deliver(link, on: id, at: time, &events)
+    }
+
+    /// Removes the connection's link from the table, or makes its first.
+    private mutating func takeLink(
+        _ id: ConnectionID, from opener: Int, to acceptor: Int, at time: Int64
+    ) -> LossyLinks.Link {
+        if let link = lossyLinks.byKey.removeValue(forKey: key(of: id)) { return link }
+        let handshake = lossyLinks.handshakes.removeValue(forKey: SIMD2(opener, acceptor))
+        return LossyLinks.Link(
+            connection: LossyConnection(
+                roundTrip: roundTrip(opener, acceptor, at: time), openerUsesNagle: true, after: handshake))
     }
 
     /// Handles `Event.retransmit`. If both ends have closed the connection, its messages are dropped.

@@ -232,10 +232,19 @@ struct Network: ~Copyable {
     private mutating func lossyConnect(from p: Int, to q: Int, isOnBus: Bool, at time: Int64) -> SynOutcome {
         let syns = synRetransmission
         let deadline = time + Retransmission.connectTimeout
-        var connection = LossyConnection(roundTrip: roundTrip(p, q, at: time))
-        return withPath(from: p, to: q, data: Reachability.Packet(isOnBus: isOnBus, isLarge: false)) { path in
-            var end = LossyConnection.handshake(at: time, until: deadline, syns: syns, over: path)
-            for _ in 0..<(isOnBus ? 0 : Self.replicationExchanges) {
+        let packet = Reachability.Packet(isOnBus: isOnBus, isLarge: false)
+        let handshake = withPath(from: p, to: q, data: packet) {
+            Handshake(at: time, until: deadline, syns: syns, over: $0)
+        }
+        guard let handshake else { return .lost }
+        if isOnBus {
+            lossyLinks.remember(handshake, from: p, to: q)
+            return .arrives(handshake.end)
+        }
+        var connection = LossyConnection(roundTrip: roundTrip(p, q, at: time), after: handshake)
+        return withPath(from: p, to: q, data: packet) { path in
+            var end: Int64? = handshake.end
+            for _ in 0..<Self.replicationExchanges {
                 end = end.flatMap { connection.exchange(at: $0, until: deadline, over: path) }
             }
             return end.map(SynOutcome.arrives) ?? .lost

@@ -71,10 +71,10 @@ extension ClusterSimulation {
         guard p >= 0, losesClientPackets(p, at: time) else { return 0 }
         for earlierConnects in 0..<Int64(connects) {
             let start = faultTime + time + earlierConnects * timeout
-            let end = LossyConnection.handshake(at: start, until: start + timeout, syns: network.synRetransmission) {
+            let handshake = Handshake(at: start, until: start + timeout, syns: network.synRetransmission) {
                 sender, _, instant in passes(p, from: sender, isLarge: false, at: instant, &rng)
             }
-            if let end { return end - (faultTime + time) }
+            if let handshake { return handshake.end - (faultTime + time) }
         }
         return nil
     }

@@ -23,8 +23,9 @@ struct LossyConnection {
     private var opener: Socket
     private var acceptor: Socket
 
-    init(roundTrip: Int64, openerUsesNagle: Bool = false) {
-        opener = Socket(sender: TCPSender(roundTrip: roundTrip, usesNagle: openerUsesNagle))
+    /// - Parameter handshake: nil for a connection that was opened without losses.
+    init(roundTrip: Int64, openerUsesNagle: Bool = false, after handshake: Handshake? = nil) {
+        opener = Socket(sender: TCPSender(roundTrip: roundTrip, usesNagle: openerUsesNagle, after: handshake))
         acceptor = Socket(sender: TCPSender(roundTrip: roundTrip, usesNagle: false))
     }
 
@@ -130,27 +131,5 @@ struct LossyConnection {
         let segments = self[end].sender.sent
         self[end.other].receiver.acceptEmptyPacket(after: segments, at: time)
         return acknowledgement
-    }
-
-    /// When the opener's connect succeeds; nil if that is after the deadline. The acceptor answers each SYN, and also
-    /// repeats its answer by a timer of its own.
-    static func handshake(at start: Int64, until deadline: Int64, syns: Retransmission, over path: Path) -> Int64? {
-        var nextSyn = start
-        var firstArrival: Int64?
-        var nextAnswer = Int64.max
-        while min(nextSyn, nextAnswer) <= deadline {
-            let time = min(nextSyn, nextAnswer)
-            var answers = time == nextAnswer
-            if time == nextSyn {
-                if path(.opener, false, time) { answers = true }
-                nextSyn = syns.attempt(after: time + 1, since: start)
-            }
-            guard answers else { continue }
-            if path(.acceptor, false, time) { return time }
-            let since = firstArrival ?? time
-            firstArrival = since
-            nextAnswer = Retransmission.forConnects(linear: 0).attempt(after: time + 1, since: since)
-        }
-        return nil
     }
 }

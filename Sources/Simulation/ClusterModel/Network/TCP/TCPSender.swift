@@ -35,10 +35,11 @@ struct TCPSender {
     /// (tlp_high_seq).
     private var probeEnd: Int?
 
-    init(roundTrip: Int64, usesNagle: Bool) {
+    init(roundTrip: Int64, usesNagle: Bool, after handshake: Handshake? = nil) {
         self.roundTrip = roundTrip
         self.usesNagle = usesNagle
-        estimate = RoundTripEstimate(first: roundTrip)
+        estimate = RoundTripEstimate(first: roundTrip + (handshake?.apparentDelay ?? 0))
+        if handshake?.startsSlowly == true { window = 1 }
     }
 
     /// The segments that leave together: a mask, and the segment for which its bit 0 stands.
