@@ -73,7 +73,10 @@ struct AdvisedStepTests {
         let loaded = try input.read()
         guard !trial.steps.isEmpty else { return loaded.model }
         let today = Assessment(ClusterState(loaded.model), Effort(runCount: 4, seed: 1, threads: 1))
-        let candidate = Planner(today, reader: input.patchReader(of: loaded)).pool[Recipe(kinds: trial.steps)]
+        let planner = Planner(today, reader: input.patchReader(of: loaded))
+        // A candidate does not retain its pool.
+        defer { withExtendedLifetime(planner) {} }
+        let candidate = planner.pool[Recipe(kinds: trial.steps)]
         try #require(candidate.recipe.kinds == trial.steps)
         return try #require(candidate.patched).model
     }
