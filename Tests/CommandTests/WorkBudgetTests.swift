@@ -39,10 +39,10 @@ struct WorkBudgetTests {
             "diff \(cache)/old.yaml \(cache)/new.yaml --on \(cache)/cluster.yaml --on \(cache)/nodes.txt "
                 + "--patch FOLDER",
             runs: 1217, events: 8_140_000),
-        Budget("60 pods", "Tests/FixedModels/sixty-pods", runs: 335, events: 52_370_000),
+        Budget("60 pods", "Tests/FixedModels/sixty-pods", runs: 312, events: 35_490_000),
         Budget(
             "60 pods with cloud disks", "Tests/FixedModels/sixty-pods Tests/FixedModels/cloud-disks/storage-class.yaml",
-            runs: 420, events: 50_000_000),
+            runs: 327, events: 38_740_000),
         Budget("9 pods with a workload", loaded, runs: 1811, events: 17_500_000),
         Budget("a year of the same", "availability \(loaded)", runs: 1812, events: 16_960_000),
         Budget("a cache", "Tests/FixedModels/session-cache", runs: 1812, events: 11_100_000),
