@@ -110,6 +110,11 @@ struct Reachability {
         faults.contains { $0.isLossy && time < $0.until && $0.separates(a, b) }
     }
 
+    /// Whether such a fault concerns the data port.
+    func isReplicationLossy(_ a: Int, _ b: Int, at time: Int64) -> Bool {
+        faults.contains { $0.isLossy && $0.drop?.only != .bus && time < $0.until && $0.separates(a, b) }
+    }
+
     func hasGreyFault(at time: Int64) -> Bool { faults.contains { $0.isGrey && time < $0.until } }
 
     /// The probability that a packet from `a` to `b` is dropped.

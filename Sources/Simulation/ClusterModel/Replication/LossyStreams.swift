@@ -44,7 +44,8 @@ extension ClusterSimulation {
 
     /// Simulates the replica's stream packet by packet from now on, if a fault drops some of them.
     func beginLossyStream(to r: Int) {
-        guard let source = source(of: r), network.reachability.isLossy(r, source, at: now), lossyOffset(of: r) == nil
+        guard let source = source(of: r), network.reachability.isReplicationLossy(r, source, at: now),
+            lossyOffset(of: r) == nil
         else { return }
         links[r].step &+= 1
         let offset = links[r].hasUnread ? links[r].unreadOffset : links[r].offset
@@ -61,12 +62,12 @@ extension ClusterSimulation {
         }
         let produced = offset(of: source, at: now) - links[source].unsent
         send(&stream, to: r, from: source, upTo: produced)
-        takeArrivals(&stream, at: r)
+        takeArrivals(&stream, at: r, from: source)
         if stream.samples.last.map({ now - $0.time >= .seconds(1) }) ?? true { stream.samples.append((now, produced)) }
         stream.samples.removeAll { [stream] in $0.offset <= stream.delivered }
         if let oldest = stream.samples.first { noteLag(now - oldest.time) }
         let hasCaughtUp = stream.delivered >= produced && stream.acknowledgements.isEmpty
-        if hasCaughtUp, !network.reachability.isLossy(r, source, at: now) { return }
+        if hasCaughtUp, !network.reachability.isReplicationLossy(r, source, at: now) { return }
         lossyStreams[r] = stream
         // The source closes the connection at client-output-buffer-limit.
         if Double(produced - stream.delivered) > load(of: r).unreadLimit { return endStream(to: r, at: now) }
@@ -77,14 +78,15 @@ extension ClusterSimulation {
 
     private func send(_ stream: inout LossyStream, to r: Int, from source: Int, upTo produced: Int64) {
         let time = now
-        let window = Int64(TCPSender.maxWindow * LossyConnection.segmentBytes)
         let data = Reachability.Packet(isOnBus: false, isLarge: hasLargeBatches(source))
+        let scale = segmentScale(from: source, to: r, data)
+        let window = Int64(TCPSender.maxWindow * LossyConnection.segmentBytes * scale)
         network.withPath(from: r, to: source, data: data) { path in
             stream.connection.advance(to: time, over: path)
             // Writes that wait for the window are merged into full segments.
             while stream.written < produced, !stream.connection.hasUnsentData(.acceptor) {
                 let bytes = min(produced - stream.written, window)
-                let segments = LossyConnection.segments(forBytes: Int(bytes))
+                let segments = LossyConnection.segments(forBytes: Int(bytes) / scale)
                 stream.written += bytes
                 let end = stream.connection.write(segments, from: .acceptor, at: time, over: path)
                 stream.data.append(LossyStream.Mark(end: end, offset: stream.written))
@@ -92,7 +94,17 @@ extension ClusterSimulation {
         }
     }
 
-    private func takeArrivals(_ stream: inout LossyStream, at r: Int) {
+    /// How many real segments a simulated one stands for. Light loss hardly slows a stream down, because a loss in the
+    /// middle of a burst is repaired at once. So a fast stream then needs no more than a window for each batch.
+    private func segmentScale(from source: Int, to r: Int, _ data: Reachability.Packet) -> Int {
+        let lightLoss = 0.02
+        let window = Double(TCPSender.maxWindow * LossyConnection.segmentBytes)
+        let windows = streamRate(of: source) * Double(Self.shortestBatch) / window
+        let loss = network.reachability.loss(of: data, from: source, to: r, at: now)
+        return max(1, Int(min(windows.rounded(.up), lightLoss / max(loss, 1e-9))))
+    }
+
+    private func takeArrivals(_ stream: inout LossyStream, at r: Int, from source: Int) {
         if let offset = Self.take(&stream.data, upTo: stream.connection.delivered(from: .acceptor)) {
             stream.delivered = offset
             if processes[r].state == .running {
@@ -101,6 +113,7 @@ extension ClusterSimulation {
                 leaveUnread(r, upTo: offset)
             }
         }
+        guard processes[source].state == .running, processes[source].stalledUntil <= now else { return }
         if let offset = Self.take(&stream.acknowledgements, upTo: stream.connection.delivered(from: .opener)) {
             links[r].acknowledgedOffset = offset
             links[r].acknowledgedAt = now
