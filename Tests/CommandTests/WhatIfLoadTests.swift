@@ -52,12 +52,12 @@ struct WhatIfLoadTests {
     }
 
     @Test func theLatencyTargetCanBeTheFirstLimit() throws {
-        let reads = ["--set", "demand.reads=100k"]
+        let reads = ["--set", "demand.reads=60k", "--set", "demand.expect.latency.p99=500us"]
         let capacity = try Tool.run(["capacity", Tool.twoNodes, "--runs", "2"] + reads)
         #expect(text(capacity).contains("First limit: the latency target"), "\(capacity)")
         let unrelated = try ask("timeout=4s", of: Tool.twoNodes, reads)
         #expect(text(unrelated).contains(/(same|similar) first capacity limit latency target in/), "\(unrelated)")
-        let busier = try ask("traffic=3x kill-master", of: Tool.twoNodes, reads)
+        let busier = try ask("traffic=1.5x kill-master", of: Tool.twoNodes, reads)
         #expect(text(busier).contains(/nearer first capacity limit latency target .*exceeded/), "\(busier)")
     }
 

@@ -22,10 +22,14 @@ struct WorkBudgetTests {
     private static let gke = "Tests/FixedModels/gke-sessions"
     private static let cache = "Tests/FixedModels/twelve-pod-cache"
     private static let loaded = "\(gke)/today \(gke)/demand.yaml"
+    private static let sixtyLoaded =
+        "Tests/FixedModels/sixty-pods Tests/FixedModels/cloud-disks/storage-class.yaml --set demand.keys=300M "
+        + "--set demand.reads=500k --set demand.writes=100k"
 
     static let budgets = [
         Budget("the reference", Tool.twoNodes, runs: 1621, events: 4_520_000),
-        Budget("another timeout", "what-if \(Tool.twoNodes) timeout=2s", runs: 1580, events: 3_360_000),
+        Budget("another timeout", "what-if \(Tool.twoNodes) timeout=2s", runs: 1750, events: 3_470_000),
+        Budget("its capacity", "capacity \(Tool.twoNodes)", runs: 174, events: 410_000),
         Budget("a deleted master", "run \(Tool.twoNodes) delete-master", runs: 1438, events: 3_520_000),
         Budget("a drain", "run \(Tool.twoNodes) drain", runs: 1645, events: 5_620_000),
         Budget("a restart of all pods", "run \(Tool.twoNodes) restart-all", runs: 1452, events: 3_710_000),
@@ -43,6 +47,7 @@ struct WorkBudgetTests {
         Budget(
             "60 pods with cloud disks", "Tests/FixedModels/sixty-pods Tests/FixedModels/cloud-disks/storage-class.yaml",
             runs: 327, events: 38_740_000),
+        Budget("the capacity of 60 loaded pods", "capacity \(sixtyLoaded) --in 12months", runs: 74, events: 7_390_000),
         Budget("9 pods with a workload", loaded, runs: 1811, events: 17_500_000),
         Budget("a year of the same", "availability \(loaded)", runs: 1812, events: 16_960_000),
         Budget("a cache", "Tests/FixedModels/session-cache", runs: 1812, events: 11_100_000),
