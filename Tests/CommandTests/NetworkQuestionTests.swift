@@ -49,6 +49,18 @@ struct NetworkQuestionTests {
         #expect(((result["intervention"] as? [String: Any])?["title"] as? String)?.contains("FORCE") == true)
     }
 
+    @Test func noFailoverIsAdvisedWithoutDowntime() throws {
+        let settings = "--set scenario.only=data --set scenario.for=30s --set scenario.client-timeout=40s"
+        let text = try run("run", "cut-host \(settings) -o json").output
+        #expect(text.contains("no request waits over"), "\(text)")
+        #expect(!text.contains("Run CLUSTER FAILOVER") && !text.contains("No failover can"), "\(text)")
+    }
+
+    @Test func tinyLossIsNotRoundedToZero() throws {
+        let text = try run("run", "packet-loss --set scenario.loss=0.001% -o json", runs: 2).output
+        #expect(text.contains("less than 0.1 % of the requests"), "\(text)")
+    }
+
     @Test func aCutReplicationLinkShowsItsLag() throws {
         let text = try answer("cut-link from=0 to=3 for=40s")
         #expect(text.contains(/no failover, and no writes stop \(a replica falls \d\d s behind/), "\(text)")

@@ -34,12 +34,14 @@ struct LiveForecastTests {
         #expect((5..<1000).contains(forecast.runCount) && forecast.downtime.share == 1)
     }
 
-    @Test("The forecast for a killed master covers any master, but no other fault")
-    func otherFaults() throws {
+    @Test(
+        "The forecast for a killed master covers any master, and with few runs any kill, but no other fault",
+        arguments: [2, 50])
+    func otherFaults(runCount: Int) throws {
         let model = try ReplayModel.model()
         let forecast = LiveForecast(
             model: model, scenario: scenario(kill(.masters(count: 1))), polling: Self.polling,
-            options: ReplayOptions(runCount: 10))
+            options: ReplayOptions(runCount: runCount))
         let faults = [
             kill(.process(2)), kill(.process(4)), kill(.masters(count: 2)), .freeze(.process(0), duration: nil),
             .failover(.process(4), .plain),
@@ -52,6 +54,6 @@ struct LiveForecastTests {
             _ = comparison.take(recording.entries)
             return forecast.covers(comparison)
         }
-        #expect(covered == [true, false, false, false, false])
+        #expect(covered == [true, runCount == 2, runCount == 2, false, false])
     }
 }

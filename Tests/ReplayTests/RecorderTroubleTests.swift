@@ -54,6 +54,21 @@ struct RecorderTroubleTests {
         #expect(try AcceptanceTests.replay(recording).scenario.steps.map(\.action.displayName) == ["killed"])
     }
 
+    @Test("Silences that no peer noticed point to a network fault, but not beside a crash")
+    func unnoticedSilences() throws {
+        var recording = try Self.quiet()
+        let nodes = Array(recording.observers)
+        for start in [1_000_000, 2_000_000, 3_000_000] as [Int64] {
+            recording.add([
+                Self.silence(nodes[0], .timeout, from: start, to: start + 150_000),
+                Self.silence(nodes[0], .answers, from: start + 200_000, to: start + 250_000),
+            ])
+        }
+        #expect(try AcceptanceTests.replay(recording).scenario.networkFault?.kind == .intermittent)
+        recording.add([Self.silence(nodes[1], .refused, from: 8_000_000, to: 8_050_000)])
+        #expect(try AcceptanceTests.replay(recording).scenario.networkFault == nil)
+    }
+
     @Test("A server that rejects the recorder is alive, unless its port was closed before")
     func turnedAway() throws {
         let quiet = try Self.quiet()

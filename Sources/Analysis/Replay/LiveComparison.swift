@@ -29,6 +29,9 @@ package struct LiveComparison: Sendable {
         self.base = base
     }
 
+    /// Sets the wall clock at the recording's start, µs since the epoch. It dates the pings and pongs in the views.
+    package mutating func setStart(_ startedAt: Int64) { recording.header.startedAt = startedAt }
+
     /// Returns the stages newly reached with these entries, in order. Excludes last-observer stages, because another
     /// observer may follow.
     package mutating func take(_ entries: [Recording.Entry]) -> [Reached] {

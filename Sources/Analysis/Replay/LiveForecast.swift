@@ -18,6 +18,10 @@ package struct LiveForecast: Sendable {
     private let predictions: [Prediction]
     /// For each run, the servers that fail at once, and those that fail at any time.
     private let victims: [(first: Roles, all: Roles)]
+    /// Whether there were enough runs to have met the likely victims.
+    private let knowsVictims: Bool
+
+    private static let minRunsForVictims: Int = 50
 
     /// The roles of the servers that faults have hit.
     struct Roles: Sendable {
@@ -60,6 +64,7 @@ package struct LiveForecast: Sendable {
             defer { finished.add(1, ordering: .relaxed) }
             return Self.run(index, of: simulation, scenario, polling)
         }
+        knowsVictims = runs.count >= Self.minRunsForVictims
         let shards = model.activeShards
         // If any master will do, the user is advised to choose one with a replica.
         if scenario.timeline.first?.action.targets == [.masters(count: 1)] {
@@ -111,6 +116,7 @@ package struct LiveForecast: Sendable {
         let actions = scenario.timeline.map(\.action).filter { $0.kind != .preparation }
         if observed.showsNetworkFault { return actions.contains { $0.kind == .networkFault || $0.impact == .cutOff } }
         guard steps.allSatisfy({ step in actions.contains { $0.canAppear(as: step.action) } }) else { return false }
+        guard knowsVictims else { return true }
         // The targets of other actions need not stop, or stop one after another.
         guard actions.allSatisfy({ [.serverFault, .workerFault, .order].contains($0.kind) }) else { return true }
         let haveStopped = steps.contains(where: \.action.makesUnavailable)

@@ -101,15 +101,20 @@ struct NetworkEvidence {
     /// - Parameter hasOtherCause: a crash, a freeze or a command was inferred. Signs that might also come from the
     ///   recorder's own connection, or from that cause, are then ignored.
     func fault(hasOtherCause: Bool) -> RecordedNetworkFault? {
-        if let fault = intermittentServer ?? suspectedWhileAnswering ?? runningWhileSilent { return fault }
+        if let fault = intermittentServer(hasOtherCause: hasOtherCause) { return fault }
+        if let fault = suspectedWhileAnswering ?? runningWhileSilent { return fault }
         if let fault = heardWhileSilent ?? backBeforeAnswering { return fault }
         return hasOtherCause ? nil : silentButTrusted ?? lostReplicationLink ?? unexplainedChange
     }
 
     private func name(_ server: Int) -> String { names[server].shortText }
 
-    private var intermittentServer: RecordedNetworkFault? {
-        let counts = names.indices.map { server in timeouts.count { $0.node == server && !$0.died } }
+    private func intermittentServer(hasOtherCause: Bool) -> RecordedNetworkFault? {
+        let flags = FailureFlags(recording, numbers: numbers)
+        // Short silences are inferred as freezes themselves, so the other cause must be one that is proven.
+        let needsSuspicion = hasOtherCause && uptime.faults.contains { $0.died || flags.isSuspected(during: $0) }
+        let silences = timeouts.filter { !$0.died && (!needsSuspicion || flags.isSuspected(during: $0)) }
+        let counts = names.indices.map { server in silences.count { $0.node == server } }
         guard let most = counts.max(), most >= Self.minIntermittentSilences, let server = counts.firstIndex(of: most)
         else { return nil }
         return RecordedNetworkFault(

@@ -215,8 +215,8 @@ package struct RecordingReplay: Sendable {
     /// back, or their peers went on hearing them for longer than in any run. A host that has crashed does neither.
     var mayBeNetworkFault: Bool {
         let faults = scenario.steps.map(\.action).filter(\.makesUnavailable)
-        // A node timeout from `--set` is the likelier cause of a mismatch.
-        guard scenario.isInferred, reconstruction.nodeTimeoutSource != .set, !faults.isEmpty,
+        // No network fault breaks the protocol. A node timeout from `--set` is the likelier cause of a mismatch.
+        guard violation == nil, scenario.isInferred, reconstruction.nodeTimeoutSource != .set, !faults.isEmpty,
             !faults.contains(where: \.endsProcess)
         else { return false }
         if faults.contains(where: { $0.duration != nil }) || stages[Stage.cleared.rawValue].wasReached { return true }

@@ -27,7 +27,7 @@ package enum FailoverRemedy: Sendable {
         let successors: [Int?]
     }
 
-    /// Nil if the scenario has other steps, if it hits no master, or if no run is given.
+    /// Nil if the scenario has other steps, if it hits no master, or if the given runs have no downtime.
     ///
     /// - Parameter runs: the numbers of the runs without a failover.
     package static func find(_ model: SystemModel, _ scenario: Scenario, runs: [Int], _ effort: Effort)
@@ -43,9 +43,9 @@ package enum FailoverRemedy: Sendable {
             return Baseline(outcome: outcome, successors: shards.map { $0.first { !outcome.victims.contains($0) } })
         }
         guard let simulated else { throw Interrupted() }
-        let withMasters: [Baseline] = simulated.filter { !$0.successors.isEmpty }
-        guard !withMasters.isEmpty else { return nil }
-        let baselines: [Baseline] = withMasters.filter { !$0.successors.contains(nil) }
+        let troubled: [Baseline] = simulated.filter { !$0.successors.isEmpty && $0.outcome.anySlotOutage > 0 }
+        guard !troubled.isEmpty else { return nil }
+        let baselines: [Baseline] = troubled.filter { !$0.successors.contains(nil) }
         guard !baselines.isEmpty else { return .noReplica }
         let trial = Trial(
             model: model, scenario: scenario, baselines: baselines, at: min(InterventionSearch.delay, duration / 4))
@@ -63,6 +63,7 @@ package enum FailoverRemedy: Sendable {
         let at: Int64
 
         /// Nil unless the command works: the plain one in every run, and FORCE, which can be repeated, in some.
+        /// Together, those runs must have less downtime than without it.
         func intervention(_ mode: FailoverMode, _ effort: Effort) throws(Interrupted) -> Intervention? {
             let scenarios: [Scenario] = baselines.map { baseline in
                 var withRemedy: Scenario = scenario
@@ -76,8 +77,10 @@ package enum FailoverRemedy: Sendable {
             }
             let simulated: [Outcome]? = effort.map(model, scenarios, jobs: jobs) { $0.replicate($1) }
             guard let outcomes = simulated else { throw Interrupted() }
-            let successes: [Outcome] = zip(outcomes, baselines).filter(helps).map(\.0)
-            guard mode == .force || successes.count == outcomes.count,
+            let pairs: [(Outcome, Baseline)] = zip(outcomes, baselines).filter(helps)
+            let successes: [Outcome] = pairs.map(\.0)
+            let saved: Double = pairs.reduce(0) { $0 + $1.1.outcome.anySlotOutage - $1.0.anySlotOutage }
+            guard saved > 0, mode == .force || successes.count == outcomes.count,
                 let outage = Durations(successes.map(\.anySlotOutage)),
                 let share = Share(successes.count, of: outcomes.count)
             else { return nil }

@@ -78,12 +78,15 @@ package struct RecordingSummary: Sendable, Equatable {
 package final class LiveRecorder: Sendable {
     /// The origin of the recording's times, on CLOCK_MONOTONIC in ns.
     package let origin: UInt64
+    /// The wall clock at the start, as in the recording's header: µs since the epoch.
+    package let startedAt: Int64
     private let core: Bound<RecorderCore>
     /// Succeeds when the recorder stops, and fails when the file can't be written.
     private let end: Promise
 
-    private init(origin: UInt64, core: Bound<RecorderCore>, end: Promise) {
+    private init(origin: UInt64, startedAt: Int64, core: Bound<RecorderCore>, end: Promise) {
         self.origin = origin
+        self.startedAt = startedAt
         self.core = core
         self.end = end
     }
@@ -131,7 +134,8 @@ package final class LiveRecorder: Sendable {
             core.begin(seeds)
             return Bound(core, to: queue)
         }
-        let recorder = LiveRecorder(origin: UInt64(origin.nanoseconds), core: core, end: end)
+        let recorder = LiveRecorder(
+            origin: UInt64(origin.nanoseconds), startedAt: header.startedAt, core: core, end: end)
         do {
             try await firstContact.get()
             try await queue.run { try core.value.open(destination, header) }

@@ -29,7 +29,8 @@ struct CompareCommand: ParsableCommand {
 
             Prints a forecast and the command that injects the fault, and records the cluster. You run that command in
             another terminal: Rehearse sends only read-only commands. The recording ends when the scenario's last fault
-            has happened and the cluster has recovered, at the scenario's horizon, or on Ctrl-C. The result shows each
+            has happened and the cluster has recovered, or at the scenario's horizon, which counts from the first sign
+            of a fault. If there is no such sign, as with light packet loss, end it with Ctrl-C. The result shows each
             stage next to its forecast, as in `rehearse replay`.
 
             Without a model, one is imported into memory. With a model, the servers' settings replace those that it

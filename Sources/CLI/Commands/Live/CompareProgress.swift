@@ -36,6 +36,7 @@ struct CompareProgress: Sendable {
         self.width = width
         text = ForecastText(forecast)
         command = FaultCommand(scenario: scenario, model: model, client: client)
+        // `begin` sets the time of the start.
         comparison = LiveComparison(header: Recording.Header(startedAt: 0, interval: interval / 1000), base: model)
         let podReturn = model.kubernetes == nil ? nil : forecast[.cleared].quantile(0.95) ?? 0
         let plan = RecoveryTracker.Plan(forecast.scenario, victimCounts: forecast.victimCounts, podReturn: podReturn)
@@ -46,7 +47,10 @@ struct CompareProgress: Sendable {
     var hasSeenFault: Bool { phase != .beforeFault }
 
     /// The forecast and the first command, given the servers' first replies.
-    mutating func begin(with entries: [Recording.Entry], recordingTo path: String) -> [String] {
+    ///
+    /// - Parameter startedAt: the wall clock at the recording's start, µs since the epoch.
+    mutating func begin(with entries: [Recording.Entry], startedAt: Int64, recordingTo path: String) -> [String] {
+        comparison.setStart(startedAt)
         let early = advance(with: entries, to: 0, prompts: false)
         var lines = Phrase.wrapped("\(scenario.name): \(scenario.question)", width: width) + [""]
         lines += text.table(width: width) + [""]

@@ -32,7 +32,7 @@ struct CompareSession: Sendable {
         try? await Task.sleep(for: .milliseconds(300))
         entries += inbox.take()
         var progress = initial
-        Self.print(progress.begin(with: entries, recordingTo: destination.path))
+        Self.print(progress.begin(with: entries, startedAt: recorder.startedAt, recordingTo: destination.path))
         let start = ContinuousClock.now
         var elapsed: Int64 { Int64(start.duration(to: .now) / .nanoseconds(1)) }
         while !Interruption.isRequested, !inbox.isClosed, !progress.isFinished {

@@ -98,7 +98,8 @@ struct NetworkFaultText {
         guard let loss = losses.max() else { return nil }
         // Both the request and its reply must arrive. Linux retransmits after 200 ms at the earliest.
         let delayed: Double = 1 - (1 - loss) * (1 - loss)
-        return "\(Phrase.use(delayed)) of the requests to these servers lose a packet, and take at least 0.2 s longer"
+        let share: String = delayed < 0.001 ? "less than 0.1 %" : Phrase.use(delayed)
+        return "\(share) of the requests to these servers lose a packet, and take at least 0.2 s longer"
     }
 
     private static func time(_ time: Double) -> String {
