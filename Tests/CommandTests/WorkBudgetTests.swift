@@ -48,6 +48,7 @@ struct WorkBudgetTests {
             "60 pods with cloud disks", "Tests/FixedModels/sixty-pods Tests/FixedModels/cloud-disks/storage-class.yaml",
             runs: 327, events: 38_740_000),
         Budget("the capacity of 60 loaded pods", "capacity \(sixtyLoaded) --in 12months", runs: 74, events: 7_390_000),
+        Budget("more traffic on 60 loaded pods", "what-if \(sixtyLoaded) traffic=3x", runs: 475, events: 53_640_000),
         Budget("9 pods with a workload", loaded, runs: 1811, events: 17_500_000),
         Budget("a year of the same", "availability \(loaded)", runs: 1812, events: 16_960_000),
         Budget("a cache", "Tests/FixedModels/session-cache", runs: 1812, events: 11_100_000),
