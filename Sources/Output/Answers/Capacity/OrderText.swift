@@ -203,7 +203,7 @@ struct OrderText {
     private var margin: String {
         let peak = demand.peak.factor > 1 ? "the peak" : "the workload"
         let when = period > 0 ? " in \(Phrase.months(period))" : ""
-        let basis = "It has room for \(peak)\(when), even with one \(worker) fewer"
+        let basis = "After this order, there is room for \(peak)\(when), even with one \(worker) fewer"
         let percent = "\(Digits.shortest(demand.headroom * 100, 1)) %"
         guard purchase.headroom == demand.headroom else {
             return "\(basis). No sizes add a margin of \(percent) to that."

@@ -59,9 +59,11 @@ struct NetworkFaultText {
         let symptom: String = clientTimeout.map { "requests wait over \(Phrase.setting($0)) or fail" } ?? "writes stop"
         guard median.isFinite else { return "\(symptom) until the network is repaired" }
         guard downtime.p99.value > 0 else {
-            return clientTimeout.map { "no request waits over \(Phrase.setting($0))" } ?? "no writes stop"
+            // Under partial loss, a few of very many requests still wait for longer.
+            let subject: String = retransmissions == nil ? "no request" : "hardly any request"
+            return clientTimeout.map { "\(subject) waits over \(Phrase.setting($0))" } ?? "no writes stop"
         }
-        guard median > 0 else { return "\(symptom) only in some runs (p99 \(Self.time(downtime.p99.value)))" }
+        guard median > 0 else { return "\(symptom) only in some runs" }
         guard let duration else { return "\(symptom) for \(Self.time(median))" }
         guard median <= duration else {
             return "\(symptom) for \(Self.time(median)), which outlasts the fault's \(Phrase.setting(duration))"
@@ -89,7 +91,7 @@ struct NetworkFaultText {
     var brief: String {
         guard median.isFinite else { return "until it's repaired, \(failover)" }
         guard let duration, median > 0 else { return "\(Self.time(median)), \(failover)" }
-        return "\(Self.time(median)) in \(Phrase.setting(duration)), \(failover)"
+        return "\(Self.time(median)) (fault: \(Phrase.setting(duration))), \(failover)"
     }
 
     /// The delay of requests that are too quick to count as downtime; nil without partial loss.
@@ -147,6 +149,14 @@ extension Scenario {
             }
         }
         return hasPartialDrop
+    }
+
+    /// Whether the requests that fail can be counted from the times in which servers are unreachable. Under partial
+    /// loss, single requests also time out in between, and the count knows only the usual timeout.
+    var allowsCountOfRequests: Bool {
+        timeline.compactMap(\.action.packetDrop).allSatisfy {
+            $0.loss >= 1 && $0.clientTimeout == PacketDrop.defaultClientTimeout
+        }
     }
 
     /// Clauses on the clients, and on the connections that a cut spares; empty if the scenario has no cut.

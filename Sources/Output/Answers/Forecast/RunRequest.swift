@@ -98,7 +98,7 @@ package struct RunRequest {
             let unserved = ExampleRun.unserved(simulation, simulation.replicate(typicalRun))
             report.exampleRuns.append(report.example("typical", run: typicalRun, unserved: unserved))
         }
-        report.requests = EventRequests(ofRun: typicalRun, in: simulation)
+        if scenario.allowsCountOfRequests { report.requests = EventRequests(ofRun: typicalRun, in: simulation) }
         guard model.shape.nodes <= Self.maxDrawnServers else { return }
         report.picture = StoryScene(of: typicalRun, in: simulation).picture
     }

@@ -17,7 +17,7 @@ struct SurvivorFigures {
     init(_ event: WhatIfSide.Event?) {
         requests = event.flatMap { event in
             let (median, run) = event.assessment.medianRun(of: event.result)
-            guard var scenario = median.scenario else { return nil }
+            guard var scenario = median.scenario, scenario.allowsCountOfRequests else { return nil }
             scenario.horizon += Self.timeAfterRecovery
             let simulation = ClusterSimulation(model: median.model, scenario: scenario, seed: median.seed)
             simulation.skipsIdleUpgradeTime = median.skipsIdleUpgradeTime
