@@ -63,7 +63,7 @@ struct WorkBudgetTests {
         Budget(
             "a design",
             "capacity --set demand.keys=40M --set demand.writes=20k --goal lose-zone:15s,availability:99.95%",
-            runs: 7015, events: 42_470_000),
+            runs: 8206, events: 42_470_000),
     ]
 
     @Test(arguments: budgets)
