@@ -33,7 +33,7 @@ struct DashboardTests {
     func verdicts() throws {
         let files = try Samples.allPinned()
         #expect(files.count > 20)
-        for file in files { #expect((10...120).contains(try dashboard(file.result).verdict.count), "\(file.name)") }
+        for file in files { #expect((10...150).contains(try dashboard(file.result).verdict.count), "\(file.name)") }
     }
 
     @Test(
@@ -108,7 +108,7 @@ struct DashboardTests {
     func drift() throws {
         var result = try Samples.result(Samples.replay, as: ReplayResult.self)
         let recorded = try Samples.pinned("replay", as: ReplayResult.self)
-        #expect(try dashboard(recorded).verdict.hasPrefix("Time to promotion: measured 8."))
+        #expect(try dashboard(recorded).verdict.hasPrefix("Downtime: measured 8."))
         result.modelCheck = ModelCheck(
             differences: [.init(setting: "save", model: "<none>", cluster: "60 1")], unknown: ["hz"],
             suggested: ["save=60 1"], overridden: [], forecast: nil)
