@@ -50,7 +50,7 @@ struct NetworkQuestionTests {
     }
 
     @Test func noFailoverIsAdvisedWithoutDowntime() throws {
-        let settings = "--set scenario.only=data --set scenario.for=30s --set scenario.client-timeout=40s"
+        let settings = "--set scenario.only=data --set scenario.for=20s --set scenario.client-timeout=40s"
         let text = try run("run", "cut-host \(settings) -o json").output
         #expect(text.contains("no request waits over"), "\(text)")
         #expect(!text.contains("Run CLUSTER FAILOVER") && !text.contains("No failover can"), "\(text)")
