@@ -10,7 +10,7 @@ import SystemModel
 struct RecoveryTracker {
     enum Phase: Equatable {
         case beforeFault
-        /// Some slot takes no writes, or the servers don't agree yet.
+        /// Some slot refuses writes, or the servers don't agree yet.
         case disturbed
         /// The cluster works, but part of the scenario is still to come.
         case awaitingFault

@@ -133,7 +133,7 @@ struct Network: ~Copyable {
         2 * (medianBetweenHosts + reachability.extraDelay(p, q, at: time))
     }
 
-    /// The usual one-way delay, ns; nil below 2 ms, where the waits of Nagle's algorithm are not worth their events.
+    /// The usual one-way delay, ns; nil below 2 ms, where the waits of Nagle's algorithm are too short to simulate.
     @inline(__always)
     func slowPathDelay(_ from: Int, _ to: Int, at time: Int64) -> Int64? {
         var total = areOnOneHost(from, to) ? 0 : medianBetweenHosts

@@ -94,7 +94,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// How many real segments a simulated one stands for. Light loss hardly slows a stream down, because a loss in the
+    /// The number of real segments per simulated one. Light loss hardly slows a stream down, because a loss in the
     /// middle of a burst is repaired at once. So a fast stream then needs no more than a window for each batch.
     private func segmentScale(from source: Int, to r: Int, _ data: Reachability.Packet) -> Int {
         let lightLoss = 0.02

@@ -103,7 +103,7 @@ extension ClusterSimulation {
         network.reachability.faults.contains { $0.stopsBusPermanently && $0.separates(a, b) }
     }
 
-    /// A fault keeps the server from its peers for good. Like a server on a dead worker, it need not recover.
+    /// A permanent fault drops packets between the server and its peers, so the cluster may recover without it.
     func isCutOffPermanently(_ p: Int) -> Bool {
         faults.isVictim(p) && (0..<count).contains { !faults.isVictim($0) && isFaultyPermanently(p, $0) }
     }

@@ -2,7 +2,7 @@
 struct Acknowledgement {
     /// The first segment that has not arrived.
     var next = 0
-    /// The later segments that have arrived (SACK). Bit 0 stands for `next`.
+    /// The later segments that have arrived (SACK). Bit 0 is segment `next`.
     var later: UInt64 = 0
     /// When the packet was sent whose timestamp is echoed, ns.
     var echo: Int64 = 0

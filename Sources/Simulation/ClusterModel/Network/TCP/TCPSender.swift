@@ -1,7 +1,7 @@
 /// The sending half of one end of a TCP connection, with Linux's rules of retransmission: the tail loss probe, RACK and
 /// the timeout with its back-off (RFC 8985 and RFC 6298).
 ///
-/// Segments are numbered from 0. In a mask, bit 0 stands for the first unacknowledged segment. Times are ns.
+/// Segments are numbered from 0. In a mask, bit 0 is the first unacknowledged segment. Times are ns.
 struct TCPSender {
     /// TCP_INIT_CWND.
     private static let initialWindow = 10
@@ -42,7 +42,7 @@ struct TCPSender {
         if handshake?.startsSlowly == true { window = 1 }
     }
 
-    /// The segments that leave together: a mask, and the segment for which its bit 0 stands.
+    /// The segments that leave together: a mask, and the number of the segment at its bit 0.
     struct Burst {
         var first: Int
         var mask: UInt64
