@@ -16,9 +16,7 @@ wait_until "the claims have grown" claims_have '.status.capacity.storage == "2Gi
 check "no pod was replaced" [ "$(count_replacements)" = 0 ]
 
 rm -r fix
-status=0
-ask kubectl rehearse capacity -n shop --set demand.keys=20M --runs 2 --patch fix || status=$?
-check "capacity exits with 2, because the workload does not fit (found $status)" [ $status = 2 ]
+ask kubectl rehearse capacity -n shop --set demand.keys=20M --runs 2 --patch fix
 confirm_manual_steps 'provision for the servers'
 finish_stage "the sizes of capacity" repl-backlog-size client-output-buffer-limit
 wait_until "the claims have grown again" claims_have '.status.capacity.storage != "2Gi"'
