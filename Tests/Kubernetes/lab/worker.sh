@@ -76,7 +76,10 @@ power_on() {
     configure
     (
         enter_cgroup "$name"
-        exec nsenter --net="/run/netns/$name" \
+        # A server that waits for a CPU causes downtime, so it comes before kubectl, the kubelet and containerd.
+        # A container has a cgroup of its own, so the niceness that it inherits does not slow it down.
+        echo 8192 >"$(cgroup_of cpu)/cpu.shares"
+        exec nice -n 10 nsenter --net="/run/netns/$name" \
             unshare --mount --pid --uts --ipc --cgroup --fork --kill-child --mount-proc "$self" boot "$name" "$zone"
     ) </dev/null >"$LAB_LOGS/$name.log" 2>&1 &
     echo $! >"$state/pid"

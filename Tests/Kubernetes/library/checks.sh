@@ -28,7 +28,9 @@ wait_until() {
 }
 
 start_writer() {
-    REDISCLI_AUTH=$password python3 "$tests/library/writer.py" write writes.log "${selector:?}" "${certificates:-}" &
+    # Any time that the writer waits for a CPU counts as downtime.
+    REDISCLI_AUTH=$password nice -n -15 \
+        python3 "$tests/library/writer.py" write writes.log "${selector:?}" "${certificates:-}" &
     wait_until "the first writes are acknowledged" takes_writes
 }
 
