@@ -1,12 +1,18 @@
 import Assessment
-import ClusterModel
+import Dataset
 import Foundation
 import ModelFile
+import Planning
+import Quantities
 import ScratchModels
 import Survival
 import SystemModel
 import TestTraits
 import Testing
+
+@testable import Answers
+@testable import ClusterModel
+@testable import Requests
 
 /// Runs share their warm-up, and the bus sleeps while nothing happens. That changes each run's random numbers, so the
 /// runs are compared as distributions. GOSSIP_RUNS sets the size of the samples.
@@ -56,12 +62,68 @@ struct IdleGossipTests {
         try compare(kind, ScratchModel(copyOf: "sixteen-pods").read().model)
     }
 
-    private func compare(_ kind: FaultKind, _ model: SystemModel) throws {
-        let (fast, plain) = (try Sample(kind, model, skips: true), try Sample(kind, model, skips: false))
+    @Test("Short rests while a master hangs or a worker is lost", arguments: [FaultKind.freeze, .loseWorker])
+    func silentServers(kind: FaultKind) throws {
+        try compare(kind, ScratchModel(copyOf: "sixteen-pods").read().model, runs: Self.runs / 2)
+    }
+
+    @Test(
+        "Short rests while servers save, load and copy their data",
+        arguments: [(FaultKind.deletePod, 2), (.drain, 4), (.rollingRestart, 10), (.upgradeWorkers, 20)])
+    func loadedServers(kind: FaultKind, fewerBy divisor: Int) throws {
+        try compare(kind, Self.loadedSixteenPods(), runs: Self.runs / divisor)
+    }
+
+    @Test("Short rests while masters hand over", arguments: [(FaultKind.drain, 4), (.rollingRestart, 10)])
+    func handovers(kind: FaultKind, fewerBy divisor: Int) throws {
+        try compare(kind, Self.sixteenPods(with: [.handOver]), runs: Self.runs / divisor)
+    }
+
+    @Test(
+        "No server learns anything during those rests",
+        arguments: [FaultKind.deletePod, .drain, .rollingRestart, .upgradeWorkers, .loseWorker, .freeze])
+    func missedChanges(kind: FaultKind) throws {
+        for model in [try Self.loadedSixteenPods(), try Self.sixteenPods(with: [.handOver])] {
+            let fault = try #require(ClusterState(model).faults(of: kind).first)
+            let scenario = StandardFaults(model).scenario(of: fault, horizon: 900_000_000_000)
+            let simulation = ClusterSimulation(model: model, scenario: scenario, seed: 1)
+            simulation.skipsIdleGossip = false
+            for run in 0..<4 {
+                _ = simulation.replicate(run)
+                #expect(simulation.sleep.missedChanges == 0)
+            }
+        }
+    }
+
+    @Test("Servers that reach nobody after a restart of all pods, until a hook introduces them")
+    func isolatedServers() throws {
+        try compare(.restartAll, Self.sixteenPods(with: [.rejoin]), runs: Self.runs / 10)
+    }
+
+    private static func sixteenPods(with fixes: Set<Proposal.Kind>) throws -> SystemModel {
+        let files = try ScratchModel(copyOf: "sixteen-pods")
+        let loaded = try files.read()
+        let today = Assessment(ClusterState(loaded.model), Effort(runCount: 1, seed: 1, threads: 1))
+        let planner = Planner(today, reader: try ClusterInput([files.path], overrides: []).patchReader(of: loaded))
+        return try withExtendedLifetime(files) { try #require(planner.assessment(with: fixes)).model }
+    }
+
+    /// A server saves for about 20 s before it exits, and needs a full resync when it returns.
+    private static func loadedSixteenPods() throws -> SystemModel {
+        let files = try ScratchModel(copyOf: "sixteen-pods")
+        try files.replace("appendonly yes\n    save \"\"", by: "save 3600 1", in: "cluster.yaml")
+        return try files.read(["demand.keys=80M", "demand.writes=25k"]).withDataset.model
+    }
+
+    private func compare(_ kind: FaultKind, _ model: SystemModel, runs: Int = Self.runs) throws {
+        let fast = try Sample(kind, model, runs: runs, skips: true)
+        let plain = try Sample(kind, model, runs: runs, skips: false)
         let (one, other) = (fast.downtimes, plain.downtimes)
         // The test of Kolmogorov and Smirnov, at the level of 0.1 %.
-        let critical = 1.95 * (2 / Double(Self.runs)).squareRoot()
-        let distances = [Self.distance(one, other), Self.distance(fast.recoveries, plain.recoveries)]
+        let critical = 1.95 * (2 / Double(runs)).squareRoot()
+        let distances = [\Sample.downtimes, \.recoveries, \.durations, \.lostWrites].map {
+            Self.distance(fast[keyPath: $0], plain[keyPath: $0])
+        }
         #expect(distances.allSatisfy { $0 < critical })
 
         let slow = Self.quantile(0.99, of: one + other)
@@ -70,9 +132,9 @@ struct IdleGossipTests {
         for counts in [slowRuns, harmfulRuns] {
             #expect(Double(abs(counts[0] - counts[1])) <= 3.3 * Double(counts[0] + counts[1]).squareRoot())
         }
-        // The ratio has 1 as its mean and 0.1 as its standard deviation if the runs are independent.
+        // The ratio has 1 as its mean and 0.1 as its standard deviation if 2,000 runs are independent.
         let clustering = fast.varianceRatioOfWarmUps
-        #expect(clustering < 1.35)
+        #expect(runs < 2000 || clustering < 1.35)
         #expect(fast.events < plain.events)
 
         let quantiles = [0.5, 0.99].map { p in [one, other].map { (Self.quantile(p, of: $0) * 100).rounded() / 100 } }
@@ -86,7 +148,7 @@ struct IdleGossipTests {
         let trials: [FaultRun]
         let events: Int
 
-        init(_ kind: FaultKind, _ model: SystemModel, skips: Bool) throws {
+        init(_ kind: FaultKind, _ model: SystemModel, runs: Int, skips: Bool) throws {
             let pool = SimulationPool(threads: 2, skipsIdleGossip: skips)
             let assessment = Assessment(ClusterState(model), Effort(runCount: runs, seed: skips ? 1 : 2, pool: pool))
             trials = try #require(assessment.results(of: kind, runs: runs).first).runs
@@ -100,9 +162,15 @@ struct IdleGossipTests {
         /// Until every server is back, in seconds.
         var recoveries: [Double] { trials.map { $0.restoredAt.map { Double($0) / 1e9 } ?? .infinity } }
 
+        /// Until maintenance is done, in seconds; 0 for other faults.
+        var durations: [Double] { trials.map { ($0.work?.duration ?? 0) / 1e9 } }
+
+        var lostWrites: [Double] { trials.map { $0.outcome[.writesLost] } }
+
         /// The variance of being slow between the groups of eight runs that share a warm-up, as a multiple of the
         /// variance of independent runs.
         var varianceRatioOfWarmUps: Double {
+            let runs = trials.count
             let median = quantile(0.5, of: downtimes)
             let isSlow = downtimes.map { $0 > median }
             let rate = Double(isSlow.count(where: \.self)) / Double(runs)

@@ -19,7 +19,7 @@ let noProcess: Int = -1
 /// that were scheduled for it.
 ///
 /// Servers are brought up to date lazily. Code that changes one from outside its event loop must first call
-/// `noteChange`, which wakes a sleeping bus, and `passQuietTicks`; `act` does both. After a change that can affect
+/// `noteChange(at:)`, which wakes a sleeping bus, and `passQuietTicks`; `act` does both. After a change that can affect
 /// reads or writes, it must call `servingChanged`, or the downtime is wrong.
 package final class ClusterSimulation {
     package let model: SystemModel

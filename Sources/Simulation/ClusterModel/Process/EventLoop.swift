@@ -27,6 +27,7 @@ extension ClusterSimulation {
         if item.hasMessage, !item.toAcceptor { network.replyArrived(item.connection, &events, &bus) }
         let time = events.now
         let process = processes + p
+        endIsolation(of: p)
         passQuietTicks(p, until: time)
         let isIdle = process.pointee.state == .running && process.pointee.busyUntil <= time
         guard isIdle, process.pointee.inboxCount == 0 else {
@@ -231,7 +232,7 @@ extension ClusterSimulation {
         }
         processes[p].untilReplicationCron -= 1
         // While the cluster is idle, gossip is not simulated; see `BusSleep`.
-        if sleep.isAsleep { return skipToReplicationCron(p, at: time) }
+        if skipsGossip(of: p) { return skipToReplicationCron(p, at: time) }
         // Whether a tick is quiet is decided at its start, as in `catchUpTicks`.
         let isClusterTick = advanceClusterCronCounter(p)
         let isQuiet = isClusterTick && nodes[p].passQuietTick(at: wall(time))
@@ -263,7 +264,7 @@ extension ClusterSimulation {
 
     /// Delivers an input other than a packet or a tick in the server's next loop iteration.
     func act(_ input: Input, _ p: Int) {
-        noteChange()
+        noteChange(at: p)
         guard var time = nextTurn(p) else { return }
         perform(input, p, &time)
         finishSideIteration(p, time)

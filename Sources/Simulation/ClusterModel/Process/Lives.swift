@@ -12,7 +12,7 @@ extension ClusterSimulation {
     /// `isCleanShutdown` it has completed its shutdown saves.
     func die(_ p: Int, closesSockets: Bool, isCleanShutdown: Bool = false) {
         guard processes[p].isAlive else { return }
-        noteChange()
+        noteChange(at: p)
         passQuietTicks(p, until: events.now)
         let time = events.now
         // Offsets and unsaved writes depend on the state and the generation, so record them before those change.
@@ -47,7 +47,7 @@ extension ClusterSimulation {
     /// SIGSTOP: the kernel goes on accepting and buffering, and the process does nothing. A nil duration is permanent.
     func freeze(_ p: Int, for duration: Int64?, _ traceText: String = "process frozen") {
         guard processes[p].state == .running else { return }
-        noteChange()
+        noteChange(at: p)
         passQuietTicks(p, until: events.now)
         updateOffset(p, at: events.now)
         processes[p].state = .frozen
@@ -95,6 +95,7 @@ extension ClusterSimulation {
         processes[p].generation &+= 1
         if network.addresses[p] == noAddress { giveAddress(to: p) }
         network.addresses.occupy(p)
+        endIsolationOfCallers(to: network.addresses[p])
         processes[p].state = .loading
         processes[p].busyUntil = 0
         processes[p].readUntil = -1
@@ -174,7 +175,7 @@ extension ClusterSimulation {
     /// Delivers SIGTERM. A running server acts on it in its next serverCron; see `shutdownStep`.
     func terminate(_ p: Int) {
         guard processes[p].isAlive else { return }
-        noteChange()
+        noteChange(at: p)
         passQuietTicks(p, until: events.now)
         processes[p].shutdownRequested = true
         note(p, "SIGTERM")

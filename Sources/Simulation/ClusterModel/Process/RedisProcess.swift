@@ -37,6 +37,8 @@ struct RedisProcess: BitwiseCopyable {
     var untilReplicationCron: Int32 = 0
     /// The end of the last loop iteration that read a socket; -1 if there was none.
     var readUntil: Int64 = -1
+    /// Since when its gossip is left out because it reaches nobody; see `letIsolatedServersSleep`.
+    var isolatedSince: Int64?
 
     var nodeID: NodeID = noNode
     /// Connects that are refused before the next tick.
@@ -83,6 +85,9 @@ struct RedisProcess: BitwiseCopyable {
     }
 
     var isAlive: Bool { state != .absent }
+
+    /// Its shutdown has reached the last writes, after which it exits without reading its sockets again.
+    var isSavingBeforeExit: Bool { shutdownRequested && timerDue == ClusterSimulation.never }
 }
 
 /// Something that waits in a busy process's socket buffers.

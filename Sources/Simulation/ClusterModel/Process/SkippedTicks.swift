@@ -3,6 +3,9 @@ import RedisCluster
 /// While gossip can't change anything, it is not simulated: the cluster bus "sleeps" (see `BusSleep`). Of a server's
 /// ticks (runs of serverCron), only the one per second that runs replicationCron is then left.
 extension ClusterSimulation {
+    @inline(__always)
+    func skipsGossip(of p: Int) -> Bool { sleep.isAsleep || processes[p].isolatedSince != nil }
+
     /// Ends a tick while the bus sleeps: counts the ticks up to the next replicationCron as done, and moves the timer
     /// there.
     func skipToReplicationCron(_ p: Int, at time: Int64) {

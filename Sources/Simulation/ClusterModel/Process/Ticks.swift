@@ -63,7 +63,7 @@ extension ClusterSimulation {
     @inline(__always)
     private func mayTickQuietly(_ p: Int, _ process: UnsafeMutablePointer<RedisProcess>) -> Bool {
         process.pointee.state == .running && process.pointee.inboxCount == 0 && !process.pointee.shutdownRequested
-            && !storage.appends && !sleep.isAsleep && batchesQuietTicks && nodes[p].todo.rawValue == 0
+            && !storage.appends && !skipsGossip(of: p) && batchesQuietTicks && nodes[p].todo.rawValue == 0
     }
 
     /// Catches up on all quiet ticks, or on a single one that connects, since its result moves the next tick. False if

@@ -46,6 +46,12 @@ extension ClusterSimulation {
         if sleep.isAsleep || sleep.wouldSleep { wakeBus() }
     }
 
+    /// Call before a command or a signal reaches a server.
+    func noteChange(at p: Int) {
+        noteChange()
+        endIsolation(of: p)
+    }
+
     /// Call when a server has changed its view.
     func noteChangeOfView(_ observation: Observation, by p: Int) {
         if sleep.wouldSleep, !mayComeLate(observation, by: p) { sleep.missedChanges += 1 }
@@ -73,6 +79,7 @@ extension ClusterSimulation {
         guard now >= quietAt else { return scheduleRestCheck(at: quietAt) }
         let sinceChange = now - sleep.lastChange
         guard let end = endOfRest ?? (isInStalemate(quietTime: sinceChange) ? Self.never : nil) else {
+            letIsolatedServersSleep()
             return scheduleRestCheck(at: now + min(sinceChange, BusSleep.checkInterval))
         }
         sleep.endsAt = end
@@ -84,22 +91,21 @@ extension ClusterSimulation {
     /// it catches up on the servers' quiet ticks.
     var endOfRest: Int64? {
         guard network.isFaultFree else { return nil }
+        let end: Int64? = takesShortRests ? endOfShortRest : endOfFullRest
+        return end == nil || awaitsMigration ? nil : end
+    }
+
+    private var endOfFullRest: Int64? {
         var runningCount = 0
         for p in 0..<count where processes[p].state == .running {
             passQuietTicks(p, until: now)
             guard nodes[p].isAtRest, isIdle(p) else { return nil }
             runningCount += 1
         }
-        var end = Self.never
         for p in 0..<count where processes[p].state == .running {
-            if takesShortRests {
-                guard let endOfWait = endOfWait(of: p, among: runningCount) else { return nil }
-                end = min(end, endOfWait)
-            } else if !knowsAll(p, among: runningCount) {
-                return nil
-            }
+            guard knowsAll(p, among: runningCount) else { return nil }
         }
-        return awaitsMigration ? nil : end
+        return Self.never
     }
 
     /// Whether a server's view of every running server is current, and all others have failed and own no slots.
@@ -137,19 +143,20 @@ extension ClusterSimulation {
         guard let since = sleep.since else { return }
         sleep.since = nil
         unparkServers()
+        for p in 0..<count where processes[p].state == .running {
+            if processes[p].isolatedSince == nil { wakeServer(p, asleepSince: since) } else { ensureTick(p) }
+        }
+    }
+
+    /// Resumes a server's gossip and its ticks.
+    func wakeServer(_ p: Int, asleepSince since: Int64) {
         // Short rests would mostly be rounded down, and the pongs would age.
         let sleptSeconds =
             takesShortRests
             ? clock.second(at: now) - clock.second(at: since) : (now - since + 500_000_000) / 1_000_000_000
-        let sleptMilliseconds = sleptSeconds * 1000
-        for p in 0..<count where processes[p].state == .running {
-            nodes[p].resume(after: sleptMilliseconds, at: wall(now)) { node in
-                let q = recorder.process(of: node, count: count)
-                return q < 0 ? nil : offset(of: q, at: now)
-            }
-            restoreSkippedTicks(p)
-            ensureTick(p)
-        }
+        resumeGossip(of: p, after: sleptSeconds * 1000, since: since)
+        restoreSkippedTicks(p)
+        ensureTick(p)
     }
 }
 

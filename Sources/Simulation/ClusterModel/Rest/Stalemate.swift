@@ -23,11 +23,16 @@ extension ClusterSimulation {
         var groups = [Group?](repeating: nil, count: count)
         for p in 0..<count where processes[p].state == .running {
             guard let group = group(of: p) else { return false }
-            let isAloneAndDown = group.members.count == 1 && group.knownNodes > 1 && !nodes[p].stateIsOk
-            guard haveTimersExpired || isAloneAndDown && !hasFailureReports(p) else { return false }
+            guard haveTimersExpired || isAloneAndDown(p) else { return false }
             groups[p] = group
         }
         return groups.allSatisfy { group in group?.members.allSatisfy { groups[$0] == group } ?? true }
+    }
+
+    /// Whether a server has given up on all its peers, and none of its timers is running.
+    func isAloneAndDown(_ p: Int) -> Bool {
+        guard !nodes[p].stateIsOk, let group = group(of: p) else { return false }
+        return group.members.count == 1 && group.knownNodes > 1 && !hasFailureReports(p)
     }
 
     private func hasFailureReports(_ p: Int) -> Bool {

@@ -30,6 +30,9 @@ extension ClusterSimulation {
     /// Some slot has no master that accepts writes.
     package var refusesWrites: Bool { availability.any.isDown }
 
+    /// Some replica has become a master since the fault.
+    package var hasPromoted: Bool { outcome.promoted }
+
     /// The time since the fault in which some slot had no master that accepts writes, ns.
     package var downtimeSoFar: Int64 { availability.any.total(at: now) }
 
