@@ -225,7 +225,8 @@ package struct FalseFailovers: Sendable {
         let jobs = runs.enumerated().map { Effort.Job(scenario: $0.offset, run: $0.element) }
         return effort.map(model, scenarios, jobs: jobs) { simulation, run in
             guard let scenario = simulation.scenario else { return false }
-            var observer = SettlingObserver(scenario, stallTimeout: stallTimeout, waitsForKubernetes: false)
+            var observer = PromotionObserver(
+                settling: SettlingObserver(scenario, stallTimeout: stallTimeout, waitsForKubernetes: false))
             return simulation.replicate(run, observedBy: &observer, from: 0).promoted
         }
     }
@@ -270,5 +271,20 @@ extension Distribution {
             if quantile(middle) < length { low = middle } else { high = middle }
         }
         return low
+    }
+}
+
+/// Ends a run at its first promotion, or else when the cluster has settled.
+private struct PromotionObserver: WorldObserver {
+    var settling: SettlingObserver
+    private(set) var canStop: Bool = false
+
+    init(settling: SettlingObserver) { self.settling = settling }
+
+    mutating func observe(at time: Int64, _ world: ClusterSimulation) -> Int64? {
+        let nextPoll: Int64? = settling.observe(at: time, world)
+        canStop = settling.canStop || world.hasPromoted
+        // The other observer does not poll before the disturbance is over.
+        return nextPoll.map { min($0, time + 1_000_000_000) }
     }
 }
