@@ -95,9 +95,14 @@ package final class Assessment: Sendable {
     }
 
     /// The results from a fixed number of runs, to compare with those of another model.
-    package func results(of kind: FaultKind, runs: Int) throws(Interrupted) -> [FaultResult] {
+    ///
+    /// - Parameter coversClasses: adds runs until each member of a class has one, such as each of many similar workers.
+    package func results(of kind: FaultKind, runs: Int, coversClasses: Bool = true) throws(Interrupted)
+        -> [FaultResult]
+    {
         try effort.concurrently(classes(of: kind)) { [self] faults in
-            let count = min(max(runs, runsToCover(of: faults)), maxRuns(of: faults, wanted: runs))
+            let wanted: Int = coversClasses ? max(runs, runsToCover(of: faults)) : runs
+            let count = min(wanted, maxRuns(of: faults, wanted: runs))
             return try separateWithFullest(faults, faultRuns(of: faults, count: count))
         }.flatMap(\.self)
     }

@@ -40,7 +40,9 @@ final class Candidate: Sendable {
     struct Sample: Hashable {
         let kind: FaultKind
         /// Nil for as many as the overview takes.
-        let runs: Int?
+        var runs: Int?
+        /// Whether each of several similar workers or masters gets a run, even if that takes more runs.
+        var coversClasses: Bool = true
     }
 
     /// The simulated results of one kind of event, the worst first; empty if the overview does not show that kind.
@@ -51,7 +53,8 @@ final class Candidate: Sendable {
             guard let runs = sample.runs else {
                 return grouping.events(try assessment.results(of: sample.kind)).worstFirst
             }
-            return grouping.events(try assessment.results(of: sample.kind, runs: runs)).worstFirst
+            let results = try assessment.results(of: sample.kind, runs: runs, coversClasses: sample.coversClasses)
+            return grouping.events(results).worstFirst
         }
     }
 }

@@ -64,7 +64,9 @@ struct Examiner {
     }
 
     func sample(_ kind: FaultKind) -> Candidate.Sample {
-        guard thorough.contains(kind) else { return Candidate.Sample(kind: kind, runs: size.screeningRuns(of: kind)) }
+        guard thorough.contains(kind) else {
+            return Candidate.Sample(kind: kind, runs: size.screeningRuns(of: kind), coversClasses: !size.isLarge)
+        }
         let overviewHasMoreRuns = !size.isLarge && baseline.assessment.effort.runCount > size.comparisons
         return Candidate.Sample(kind: kind, runs: overviewHasMoreRuns ? nil : size.comparisons)
     }
@@ -116,11 +118,12 @@ struct Examiner {
         switch check {
         case .event(let kind):
             let screened = try grade(kind, of: candidate, sample(kind))
-            guard screened.regression != nil, let runs = sample(kind).runs, runs < size.comparisons else {
+            let confirming = Candidate.Sample(kind: kind, runs: size.comparisons)
+            guard screened.regression != nil, sample(kind).runs != nil, sample(kind) != confirming else {
                 return screened
             }
             // Confirm the regression with more runs: it may be chance, and a rejected candidate is not tried again.
-            return try grade(kind, of: candidate, Candidate.Sample(kind: kind, runs: size.comparisons))
+            return try grade(kind, of: candidate, confirming)
         case .year: return try gradeYear(of: candidate)
         case .findings:
             return Grade(
@@ -156,8 +159,9 @@ struct Examiner {
             let severityByRules = candidate.sequence.layout.severity(byRulesOf: kind)
             if severityByRules > other.severity { return Self.deficit(byRules: severityByRules, kind) }
             if other.severity == .none, candidate.patched != nil {
-                let runs = min(size.pilotRuns, size.screeningRuns(of: kind))
-                let events = try candidate.events(Candidate.Sample(kind: kind, runs: runs))
+                var pilot: Candidate.Sample = sample(kind)
+                pilot.runs = min(size.pilotRuns, size.screeningRuns(of: kind))
+                let events = try candidate.events(pilot)
                 switch events.lazy.compactMap(goal.problem).first {
                 // So few runs can't tell how often roles drift.
                 case .drifts?, .leavesServerMissing?, nil: break
