@@ -37,11 +37,12 @@ struct PastedReplies {
     /// Empty for any other text.
     static func reports(in file: SourceFile) -> [ServerReport] {
         guard !file.lines.contains(where: { $0.hasPrefix("kind:") || $0.hasPrefix("apiVersion:") }) else { return [] }
+        if file.text.hasPrefix("{"), TextBytes.has("\"apiVersion\":", in: file.text) { return [] }
         var replies = PastedReplies(path: file.path)
         let hasMemoryStats = TextBytes.has("total.allocated", in: file.text)
         for line in file.lines {
             replies.lineNumber += 1
-            // Manifests in JSON have no line that begins with `kind:`, and may be very long.
+            // Other files may be very long.
             if !replies.isRecognized, replies.lineNumber > 5000 { return [] }
             replies.read(Self.plain(line), hasMemoryStats: hasMemoryStats)
         }
