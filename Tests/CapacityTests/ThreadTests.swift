@@ -74,6 +74,14 @@ struct ThreadTests {
         #expect(slow.name == "HGETALL" && isNear(slow.share, 0.002) && isNear(slow.time, 0.002048))
     }
 
+    @Test("On a nearly idle server, only calls that cold caches can't explain count as slow")
+    func coldCalls() throws {
+        #expect(try demand("cmdstat_sadd:calls=40,usec=3200").slowCommands.isEmpty)
+        let measured = try demand("cmdstat_sadd:calls=40,usec=3200", "cmdstat_hgetall:calls=2,usec=60000")
+        #expect(measured.slowCommands.map(\.name) == ["HGETALL"])
+        #expect(try demand("cmdstat_sadd:calls=4000,usec=320000").slowCommands.map(\.name) == ["SADD"])
+    }
+
     @Test("The commands of scripts count once, and waiting for a core is no CPU time")
     func scripts() throws {
         let measured = try demand(
