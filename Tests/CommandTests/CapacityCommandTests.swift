@@ -10,6 +10,12 @@ import Testing
 struct CapacityCommandTests {
     static let command = ["capacity", "models/two-nodes-six-pods", "--replications", "2"]
 
+    @Test("An event that loses keys in only a few runs does not count as survived")
+    func rareLossOfKeys() throws {
+        let json = try Tool.run(["capacity", "models/session-cache", "-o", "json"]).object()
+        #expect((json["failingEvents"] as? [String])?.contains("drain") == true)
+    }
+
     @Test("The output begins with the verdict, and the JSON agrees and is reproducible")
     func reference() throws {
         let page = try Tool.run(Self.command)

@@ -111,9 +111,19 @@ package struct CapacityRequest {
     /// Simulates the events that depend on the workload, and finds the workload at which each one fails (its breaking
     /// point). If the command is interrupted, the partial study is returned.
     private func events(of model: SystemModel, within limits: [LimitForecast]) -> OverviewStudy {
-        let effort = options.effort(runs: SampleSize(model).comparisons, isFixed: false)
-        var study = OverviewStudy(Assessment(ClusterState(risks.declared(for: model)), effort).using(limits))
-        try? study.simulate(study.kindsWithBreakingPoint)
+        func simulate(runs: Int) -> OverviewStudy {
+            let effort = options.effort(runs: runs, isFixed: false)
+            var study = OverviewStudy(Assessment(ClusterState(risks.declared(for: model)), effort).using(limits))
+            try? study.simulate(study.kindsWithBreakingPoint)
+            return study
+        }
+        let fewRuns: Int = SampleSize(model).comparisons
+        let overviewRuns: Int = options.withDefaultRuns(to: model).runCount
+        var study: OverviewStudy = simulate(runs: fewRuns)
+        // If a restart can lose keys, a race with the failover decides whether it does. Few runs may all be lucky.
+        if overviewRuns > fewRuns, study.events.contains(where: { $0.result.runs.contains { $0.harm == .keysLost } }) {
+            study = simulate(runs: overviewRuns)
+        }
         try? study.findBreakingPoints()
         return study
     }
