@@ -13,10 +13,9 @@ struct TradeoffCommand: ParsableCommand {
               rehearse tradeoff models/two-nodes-six-pods --timeouts 1s,2s,5s,15s
               rehearse tradeoff models/six-on-nfs --set environment.load=60 -o json
 
-            For each timeout, shows the downtime after a master is lost (its pod is deleted or its process is killed)
-            and the number of false failovers per month. A false failover replaces a master that was only slow. Its
-            causes are set under disturbances in environment.yaml: fork and copy-on-write pauses, storage stalls and
-            packet loss.
+            For each timeout, shows the downtime after a master hangs (without Kubernetes, after it is killed) and the
+            number of false failovers per month. A false failover replaces a master that was only slow. Its causes are
+            set under disturbances in environment.yaml: fork and copy-on-write pauses, storage stalls and packet loss.
 
             The knee of the curve is the point farthest below the straight line between its ends, with false failovers
             on a logarithmic scale.
