@@ -74,6 +74,12 @@ struct IdleGossipTests {
         try compare(kind, Self.loadedSixteenPods(), runs: Self.runs / divisor)
     }
 
+    @Test("A master refuses writes while its only replica saves before it exits")
+    func minReplicas() throws {
+        let model = try Self.loadedSixteenPods(directives: "min-replicas-to-write 1\n    min-replicas-max-lag 3")
+        try compare(.rollingRestart, model, runs: Self.runs / 20)
+    }
+
     @Test("Short rests while masters hand over", arguments: [(FaultKind.drain, 4), (.rollingRestart, 10)])
     func handovers(kind: FaultKind, fewerBy divisor: Int) throws {
         try compare(kind, Self.sixteenPods(with: [.handOver]), runs: Self.runs / divisor)
@@ -109,9 +115,9 @@ struct IdleGossipTests {
     }
 
     /// A server saves for about 20 s before it exits, and needs a full resync when it returns.
-    private static func loadedSixteenPods() throws -> SystemModel {
+    private static func loadedSixteenPods(directives: String = "") throws -> SystemModel {
         let files = try ScratchModel(copyOf: "sixteen-pods")
-        try files.replace("appendonly yes\n    save \"\"", by: "save 3600 1", in: "cluster.yaml")
+        try files.replace("appendonly yes\n    save \"\"", by: "save 3600 1\n    \(directives)", in: "cluster.yaml")
         return try files.read(["demand.keys=80M", "demand.writes=25k"]).withDataset.model
     }
 

@@ -231,7 +231,7 @@ extension ClusterSimulation {
             processes[p].secondsRun += 1
         }
         processes[p].untilReplicationCron -= 1
-        // While the cluster is idle, gossip is not simulated; see `BusSleep`.
+        // While the cluster is idle or the server is isolated, gossip is not simulated; see `BusSleep`.
         if skipsGossip(of: p) { return skipToReplicationCron(p, at: time) }
         // Whether a tick is quiet is decided at its start, as in `catchUpTicks`.
         let isClusterTick = advanceClusterCronCounter(p)

@@ -6,8 +6,8 @@ extension ClusterSimulation {
     @inline(__always)
     func skipsGossip(of p: Int) -> Bool { sleep.isAsleep || processes[p].isolatedSince != nil }
 
-    /// Ends a tick while the bus sleeps: counts the ticks up to the next replicationCron as done, and moves the timer
-    /// there.
+    /// Ends a tick whose gossip is skipped: counts the ticks up to the next replicationCron as done, and moves the
+    /// timer there.
     func skipToReplicationCron(_ p: Int, at time: Int64) {
         let skipped = processes[p].untilReplicationCron
         nodes[p].skipTicks(Int(skipped) + 1)
@@ -18,7 +18,7 @@ extension ClusterSimulation {
         if sleep.parksServers { park(p) }
     }
 
-    /// Called when the bus wakes. Undoes `skipToReplicationCron` for the ticks that are still in the future.
+    /// Called when a server wakes. Undoes `skipToReplicationCron` for the ticks that are still in the future.
     func restoreSkippedTicks(_ p: Int) {
         let futureTicks = min(Int64(processes[p].skippedTicks), (processes[p].timerDue - now) / costs.meanTickInterval)
         processes[p].skippedTicks = 0

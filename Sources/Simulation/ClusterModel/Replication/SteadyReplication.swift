@@ -5,7 +5,7 @@ extension ClusterSimulation {
     /// No replication link is being set up, and none can time out.
     var isReplicationSteady: Bool {
         (0..<count).allSatisfy { p in
-            guard processes[p].state == .running else {
+            guard processes[p].state == .running, !processes[p].isSavingBeforeExit else {
                 // With min-replicas-to-write, a master notices when such a replica's last acknowledgement is too old.
                 return links[p].acknowledgedTo < 0 || !wantsGoodReplicas(Int(links[p].acknowledgedTo))
             }
@@ -21,7 +21,8 @@ extension ClusterSimulation {
         case .connect: return !hasLiveServer(at: nodes[p].replication.following)
         case .connected:
             guard let master = source(of: p), processes[master].state == .running, links[master].state == .off,
-                nodes[master].isMaster, processes[master].writesPausedUntil <= now, !links[p].hasUnread
+                nodes[master].isMaster, processes[master].writesPausedUntil <= now, !links[p].hasUnread,
+                !processes[master].isSavingBeforeExit
             else { return false }
             let pingPeriod = nodes[master].conf.replicationPingPeriodSeconds
             return pingPeriod > 0 && 2 * pingPeriod < nodes[p].conf.replicationTimeoutSeconds

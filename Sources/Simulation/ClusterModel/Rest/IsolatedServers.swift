@@ -4,8 +4,8 @@ import RedisCluster
 /// In a larger cluster, a server that can reach nobody sleeps by itself, even while the bus is awake.
 ///
 /// After all pods have moved, each server only retries connects to old addresses. If the pods start one after another,
-/// the newest has yet to notice that, so there is no `Stalemate` until the last one has. Like the servers of a sleeping
-/// bus, an isolated server runs only replicationCron.
+/// the newest has yet to time out its peers, so there is no `Stalemate` until the last one has done so. Like the
+/// servers of a sleeping bus, an isolated server runs only replicationCron.
 extension ClusterSimulation {
     func letIsolatedServersSleep() {
         guard takesShortRests, skipsIdleGossip, availability.any.isDown, network.isFaultFree else { return }

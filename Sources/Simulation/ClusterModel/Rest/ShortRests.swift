@@ -8,7 +8,8 @@ import RedisCluster
 /// Therefore the bus falls asleep sooner, and it also sleeps while the servers only wait for the node timeout of peers
 /// that are away. The timeout runs on, and the bus wakes in time to spread the suspicion.
 ///
-/// A server is "away" if it reads no messages: it is absent, loading or frozen, or it saves its data before it exits.
+/// A server is "away" if it reads no messages: it is absent, still starting or frozen, or it saves its data before it
+/// exits. A replica that loads an RDB during a resync answers pings, so it is not away.
 extension BusSleep {
     /// With fewer servers, gossip is a small part of a command's time.
     static let minServersForShortRests: Int = 13
@@ -103,6 +104,7 @@ extension ClusterSimulation {
 
     /// The first ping to a peer starts its node timeout. If the peer has slots, that decides the time of the failover,
     /// so the ping must be simulated. Otherwise it is enough to note its time, unless the peer could still answer it.
+    /// The noted time is that of the forced ping, although a random ping may come some seconds sooner.
     private func mayPingInSleep(_ peer: Peer, _ q: Int) -> Bool {
         !peer.ownsSlots && (processes[q].state == .absent || processes[q].isSavingBeforeExit)
     }
