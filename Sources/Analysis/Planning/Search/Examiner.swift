@@ -53,6 +53,8 @@ struct Examiner {
     /// The kinds of event that get the full number of runs. The others get only a few, to keep the search fast.
     let thorough: Set<FaultKind>
     let checks: [Check]
+    /// Whether the other kinds leave out some of a large cluster's similar workers or masters.
+    private var screensFewMembers: Bool
     private let size: SampleSize
 
     init(_ goal: PlanGoal, baseline: Candidate, thorough: Set<FaultKind> = []) {
@@ -61,11 +63,19 @@ struct Examiner {
         self.thorough = thorough
         size = SampleSize(baseline.sequence.layout.model)
         checks = FaultKind.quickestFirst.map(Check.event) + [.year, .findings]
+        screensFewMembers = size.isLarge
+    }
+
+    /// A copy for grades that are shown without being confirmed.
+    var coveringClasses: Examiner {
+        var examiner: Examiner = self
+        examiner.screensFewMembers = false
+        return examiner
     }
 
     func sample(_ kind: FaultKind) -> Candidate.Sample {
         guard thorough.contains(kind) else {
-            return Candidate.Sample(kind: kind, runs: size.screeningRuns(of: kind), coversClasses: !size.isLarge)
+            return Candidate.Sample(kind: kind, runs: size.screeningRuns(of: kind), coversClasses: !screensFewMembers)
         }
         let overviewHasMoreRuns = !size.isLarge && baseline.assessment.effort.runCount > size.comparisons
         return Candidate.Sample(kind: kind, runs: overviewHasMoreRuns ? nil : size.comparisons)
@@ -149,7 +159,7 @@ struct Examiner {
         guard baseline.assessment.model.evidence.acceptsLostKeys, kind.isPlanned, goal.events.contains(kind) else {
             return false
         }
-        return try candidate.events(sample(kind)).contains { $0.result.aftermath.withoutKeys.value > 0 }
+        return try candidate.events(coveringClasses.sample(kind)).contains { $0.result.aftermath.withoutKeys.value > 0 }
     }
 
     /// The reason why a candidate's grade in one check is worse than `other`; nil if it is not worse. To save time, the

@@ -31,7 +31,7 @@ struct LeftoverCauses {
         -> Plan.Leftover.Cause?
     {
         guard case .event(_, let problem) = miss, !problem.isOfCapacity else { return nil }
-        let examiner = search.examiner
+        let examiner = search.examiner.coveringClasses
         let plan = result.candidate
         // The later kinds are the cheaper ones.
         for kind in kinds.reversed() {

@@ -37,7 +37,7 @@ extension Planner {
         frugal.maxNewWorkers = try neededWorkers(for: goal, from: baseline)
         let (search, result) = try confirmedSearch(for: frugal)
         var choice = Choice(search: search, result: result)
-        let examiner = search.examiner
+        let examiner = search.examiner.coveringClasses
         let plan = result.candidate
         var mayGain = result.rejected != nil
         for miss in try examiner.misses(of: plan) where !mayGain {
@@ -83,6 +83,6 @@ extension Planner {
         limited.maxNewWorkers = 0
         let examiner = Examiner(limited, baseline: baseline, thorough: choice.search.examiner.thorough)
         let (best, _) = try PlanSearch(pool: pool, examiner: examiner).bestCandidate()
-        return try examiner.misses(of: best)
+        return try examiner.coveringClasses.misses(of: best)
     }
 }
