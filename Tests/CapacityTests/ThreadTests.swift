@@ -82,6 +82,17 @@ struct ThreadTests {
         #expect(try demand("cmdstat_sadd:calls=4000,usec=320000").slowCommands.map(\.name) == ["SADD"])
     }
 
+    @Test("On a nearly idle server, one long call of a quick command has lost its core")
+    func lostCore() throws {
+        let before = ["cmdstat_sadd:calls=1,usec=0", "latency_histogram_sadd:1=1"]
+        let once = try demand(
+            "cmdstat_sadd:calls=41,usec=4408", "latency_histogram_sadd:1=1,8=40,4096=41", before: before)
+        #expect(once.slowCommands.isEmpty)
+        let often = try demand(
+            "cmdstat_sadd:calls=41,usec=41200", "latency_histogram_sadd:1=1,8=31,4096=41", before: before)
+        #expect(often.slowCommands.map(\.name) == ["SADD"])
+    }
+
     @Test("The commands of scripts count once, and waiting for a core is no CPU time")
     func scripts() throws {
         let measured = try demand(

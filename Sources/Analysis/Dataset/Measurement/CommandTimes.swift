@@ -27,6 +27,9 @@ struct CommandTimes {
     private static let minOutliers = 5.0
     /// A longer call counts even if it is the only one. A CPU limit stops a thread for less than this, s.
     private static let longestLostCore = 0.1
+    /// A nearly idle server runs each call with cold CPU caches, so that a quick command may take this long, s.
+    /// Such a call says nothing about the same command under load.
+    private static let longestColdCall: Double = 1e-3
     private static let maxSlowClasses = 20
     /// The time of these includes that of the commands that they run, which are counted too.
     private static let containers: Set<String> = [
@@ -56,6 +59,17 @@ struct CommandTimes {
         // A slow command in a slow script is in both classes.
         let scale = onCPU * min(1, clientSeconds / slowSeconds)
         for index in slow.indices { slow[index].seconds *= scale }
+    }
+
+    /// The slow calls of a nearly idle server that neither cold caches nor a lost core explain. Among so few calls, a
+    /// single one would be a large share of any workload.
+    func slowUnderLoadToo(on master: ServerSample) -> [SlowCalls] {
+        let long: [SlowCalls] = slow.filter { $0.seconds >= Self.longestColdCall }
+        return long.filter { (candidate: SlowCalls) -> Bool in
+            let longCalls: Double = long.filter { $0.name == candidate.name }.reduce(0) { $0 + $1.calls }
+            let allCalls: Double = master.commands[candidate.name]?.calls ?? 0
+            return candidate.seconds > Self.longestLostCore || longCalls >= min(Self.minOutliers, allCalls / 2)
+        }
     }
 
     /// The time that is counted twice, because scripts and transactions run other commands.

@@ -75,9 +75,6 @@ struct ThreadMeasurement {
     private static let minRequests = 1000.0
     /// Below this many requests a second on the average master, housekeeping is a large part of the CPU time.
     private static let minRate = 300.0
-    /// A nearly idle server runs each call with cold CPU caches, so that a quick command may take this long, s.
-    /// Such a call says nothing about the same command under load.
-    private static let longestColdCall: Double = 1e-3
     private static let minFsyncs = 20.0
     private static let idleSource = "guess: the servers were nearly idle when they were measured"
     static let estimatedTurnsSource = "guess: these servers don't count the turns of their event loop"
@@ -146,10 +143,9 @@ struct ThreadMeasurement {
         guard let rate = counting.map({ $0.requests / $0.sample.seconds }).max(), rate > 0,
             let worst = counting.max(by: { weight($0) < weight($1) }), !worst.times.slow.isEmpty
         else { return }
-        var classes = worst.times.slow.map { (calls: $0, seconds: worst.sample.seconds) }
-        if counting.reduce(0, { $0 + $1.requests }) < Self.minRequests {
-            classes.removeAll { $0.calls.seconds < Self.longestColdCall }
-        }
+        let isNearlyIdle = counting.reduce(0, { $0 + $1.requests }) < Self.minRequests
+        let slowCalls = isNearlyIdle ? worst.times.slowUnderLoadToo(on: worst.sample) : worst.times.slow
+        var classes = slowCalls.map { (calls: $0, seconds: worst.sample.seconds) }
         // The longest call of any master decides whether the node timeout passes.
         let ofAll = counting.flatMap { master in master.times.slow.map { (calls: $0, seconds: master.sample.seconds) } }
         if let longest = ofAll.max(by: { $0.calls.seconds < $1.calls.seconds }), longest.calls.seconds >= 1,
