@@ -118,11 +118,12 @@ package struct CapacityRequest {
             return study
         }
         let fewRuns: Int = SampleSize(model).comparisons
-        let overviewRuns: Int = options.withDefaultRuns(to: model).runCount
+        let overviewRuns: Int = SampleSize(model).runCount
         var study: OverviewStudy = simulate(runs: fewRuns)
-        // If a restart can lose keys, a race with the failover decides whether it does. Few runs may all be lucky.
+        // If one event loses keys, others may do so too, in runs that a small sample misses.
         if overviewRuns > fewRuns, study.events.contains(where: { $0.result.runs.contains { $0.harm == .keysLost } }) {
-            study = simulate(runs: overviewRuns)
+            let larger: OverviewStudy = simulate(runs: overviewRuns)
+            if !options.shouldStop() { study = larger }
         }
         try? study.findBreakingPoints()
         return study
