@@ -82,7 +82,9 @@ struct CureText {
             actions.append("go to \(cluster)")
         } else {
             actions.append(changesWorkers ? "go to \(workersText)" : nil)
-            actions.append(bytes(.memoryLimit).map { "give each pod \($0) of memory" })
+            // A larger limit alone gives the data no more room.
+            let maxMemory: String = bytes(.maxMemory).map { " (maxmemory \($0))" } ?? ""
+            actions.append(bytes(.memoryLimit).map { "give each pod \($0) of memory\(maxMemory)" })
         }
         // Without a memory limit, the size of the new shards is their maxmemory, or else their request.
         let namesMemory = change[.memoryLimit] != nil || (namesCluster && today.sizes[.memoryLimit] == nil)
