@@ -43,12 +43,12 @@ struct WorkBudgetTests {
             "diff \(cache)/old.yaml \(cache)/new.yaml --on \(cache)/cluster.yaml --on \(cache)/nodes.txt "
                 + "--patch FOLDER",
             runs: 1217, events: 8_140_000),
-        Budget("60 pods", "Tests/FixedModels/sixty-pods", runs: 437, events: 25_870_000),
+        Budget("60 pods", "Tests/FixedModels/sixty-pods", runs: 319, events: 20_210_000),
         Budget(
             "60 pods with cloud disks", "Tests/FixedModels/sixty-pods Tests/FixedModels/cloud-disks/storage-class.yaml",
-            runs: 363, events: 21_790_000),
-        Budget("the capacity of 60 loaded pods", "capacity \(sixtyLoaded) --in 12months", runs: 74, events: 4_100_000),
-        Budget("more traffic on 60 loaded pods", "what-if \(sixtyLoaded) traffic=3x", runs: 475, events: 28_220_000),
+            runs: 320, events: 19_840_000),
+        Budget("the capacity of 60 loaded pods", "capacity \(sixtyLoaded) --in 12months", runs: 74, events: 4_210_000),
+        Budget("more traffic on 60 loaded pods", "what-if \(sixtyLoaded) traffic=3x", runs: 475, events: 29_180_000),
         Budget("9 pods with a workload", loaded, runs: 1811, events: 17_500_000),
         Budget("a year of the same", "availability \(loaded)", runs: 1812, events: 16_960_000),
         Budget("a cache", "Tests/FixedModels/session-cache", runs: 1812, events: 11_100_000),
@@ -63,7 +63,7 @@ struct WorkBudgetTests {
         Budget(
             "a design",
             "capacity --set demand.keys=40M --set demand.writes=20k --goal lose-zone:15s,availability:99.95%",
-            runs: 4836, events: 18_920_000),
+            runs: 8206, events: 42_470_000),
     ]
 
     @Test(arguments: budgets)

@@ -99,7 +99,13 @@ extension ClusterSimulation {
     private func isAwaited(_ peer: Peer, _ q: Int) -> Bool {
         guard !peer.flags.has([.failing, .handshake, .meet, .noAddress]) else { return false }
         guard peer.pingSent != 0 || mayPingInSleep(peer, q) else { return false }
-        return !hasLiveServer(at: peer.address) || isAway(q) && peer.address == network.addresses[q]
+        let isAtKnownAddress: Bool = isAway(q) && peer.address == network.addresses[q]
+        guard peer.ownsSlots, !(isAtKnownAddress && processes[q].state == .loading) else {
+            return isAtKnownAddress || !hasLiveServer(at: peer.address)
+        }
+        // A silent link to a master is closed and opened again before the node timeout. Sleeping through that time
+        // delays the failover by about 0.1 s.
+        return peer.link != .connected && !hasLiveServer(at: peer.address)
     }
 
     /// The first ping to a peer starts its node timeout. If the peer has slots, that decides the time of the failover,
