@@ -141,8 +141,8 @@ extension ClusterSimulation {
     }
 
     /// Whether a peer, which is process `q`, has handed its slots over because it is stopping, and is still seen as a
-    /// master without slots. Only a direct ping tells of its new role, which can take many seconds. Nothing depends on
-    /// that role before the peer returns and pings every server.
+    /// master without slots. A server learns the new role only from a direct ping, which can take many seconds.
+    /// Nothing depends on that role before the peer returns and pings every server.
     private func lacksOnlyDemotion(_ peer: Peer, _ q: Int) -> Bool {
         guard peer.isMaster, !peer.ownsSlots, isDemotedAndStopping(q) else { return false }
         let isPongOverdue = peer.pingSent != 0 && wall(now) - peer.pingSent > ClusterNode.longestPong
