@@ -174,6 +174,12 @@ struct CapacityCommandTests {
         #expect(misplaced.status != 0 && misplaced.errors.contains("--set demand.growth=5%/month"), "\(misplaced)")
     }
 
+    @Test("A wrong growth is reported once, although it applies to several amounts")
+    func wrongGrowth() throws {
+        let result = try Tool.run(["capacity", Tool.twoNodes, "--set", "demand.growth=abc"])
+        #expect(result.status != 0 && result.errors.ranges(of: "write 5%/month").count == 1, "\(result.errors)")
+    }
+
     @Test("The fit is unknown until environment.yaml states the hosts' resources")
     func hosts() throws {
         let scratch = try Scratch()

@@ -57,7 +57,7 @@ package struct QuantityReader {
         guard let growth = parts.growth else { return Demand.Amount(value) }
         guard let rate = growth.text.flatMap(UnitText.growth) else {
             log.error(
-                at: growth.location, "\(growth.displayName) as the growth of \(prefix)\(key)",
+                at: growth.location, "\(growth.displayName) as a growth",
                 "it must be a percentage or a number per day, week, month or year",
                 instead: "write 5%/month, 40%/year or 2000/month")
             return Demand.Amount(value)
