@@ -14,6 +14,16 @@ struct WhatIfTests {
         try #require((result.object()["clusters"] as? [[String: Any]])?.first)
     }
 
+    @Test(
+        "False failovers are simulated only if a change affects pauses that can cause them",
+        arguments: [("traffic=3x", false), ("disturbances.networkLossesPerMonth=10", true)])
+    func falseFailovers(change: String, hasRow: Bool) throws {
+        let words = "\(change) kill-master --set demand.keys=80M --set demand.writes=25k -o json"
+        let answer = try cluster(in: ask(words, of: "Tests/FixedModels/sixteen-pods"))
+        let figures = try #require(answer["figures"] as? [[String: Any]])
+        #expect(figures.contains { $0["id"] as? String == "falseFailovers" } == hasRow)
+    }
+
     @Test(arguments: [
         ("timeout=2s", ["cluster-node-timeout: 5 s to 2 s", "better freeze-master", "cost false failovers a month"]),
         ("workers=3 storage=local", ["better lose-worker until you act", "cost pods tied to their worker 0 6"]),

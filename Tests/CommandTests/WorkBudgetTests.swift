@@ -48,7 +48,7 @@ struct WorkBudgetTests {
             "60 pods with cloud disks", "Tests/FixedModels/sixty-pods Tests/FixedModels/cloud-disks/storage-class.yaml",
             runs: 320, events: 19_840_000),
         Budget("the capacity of 60 loaded pods", "capacity \(sixtyLoaded) --in 12months", runs: 74, events: 4_210_000),
-        Budget("more traffic on 60 loaded pods", "what-if \(sixtyLoaded) traffic=3x", runs: 475, events: 29_180_000),
+        Budget("more traffic on 60 loaded pods", "what-if \(sixtyLoaded) traffic=3x", runs: 396, events: 27_280_000),
         Budget("9 pods with a workload", loaded, runs: 1811, events: 17_500_000),
         Budget("a year of the same", "availability \(loaded)", runs: 1812, events: 16_960_000),
         Budget("a cache", "Tests/FixedModels/session-cache", runs: 1812, events: 11_100_000),

@@ -42,6 +42,11 @@ package enum Disturbance: String, Sendable, CaseIterable {
         }
     }
 
+    /// The rate of those that last at least this multiple of the node timeout.
+    fileprivate func perMonth(_ model: SystemModel, longerThan multiple: Double) -> Double {
+        perMonth(model) * (1 - fraction(shorterThan: multiple * Double(model.conf.nodeTimeout) * 1e6, in: model))
+    }
+
     /// The rate for the whole cluster: pauses are counted per master, packet losses per worker.
     package func perMonth(_ model: SystemModel) -> Double {
         let rates = model.environment.disturbances
@@ -116,6 +121,13 @@ package struct FalseFailovers: Sendable {
         }
     }
 
+    /// How often per month each disturbance lasts longer than each edge; 0 if that is negligible.
+    package static func exposure(of model: SystemModel) -> [Double] {
+        Disturbance.allCases.flatMap { disturbance in
+            edges.map { disturbance.perMonth(model, longerThan: $0) }.map { $0 > negligibleRate ? $0 : 0 }
+        }
+    }
+
     init(parts: [Part]) { self.parts = parts }
 
     /// Nil if interrupted.
@@ -172,12 +184,8 @@ package struct FalseFailovers: Sendable {
         let grid = grid(model)
         // The number of strata, from the shortest, that are reached often enough to be worth simulating.
         let relevantStrata = edges.count { edge in
-            let rate = Disturbance.allCases.filter { $0.mechanism == mechanism }.reduce(0.0) { rate, disturbance in
-                let fractionShorter = disturbance.fraction(
-                    shorterThan: edge * Double(model.conf.nodeTimeout) * 1e6, in: model)
-                return rate + disturbance.perMonth(model) * (1 - fractionShorter)
-            }
-            return rate > negligibleRate
+            let disturbances = Disturbance.allCases.filter { $0.mechanism == mechanism }
+            return disturbances.reduce(0.0) { $0 + $1.perMonth(model, longerThan: edge) } > negligibleRate
         }
         // For each run, the range of grid indices that contains its shortest length with a promotion. The initial upper
         // bound is one past the simulated lengths, and means that none of them ends in a promotion.

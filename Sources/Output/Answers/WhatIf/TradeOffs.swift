@@ -83,23 +83,29 @@ struct TradeOffs {
             && (first.isWorse(than: second, as: .count) || second.isWorse(than: first, as: .count))
     }
 
-    /// Nil if the node timeout, the disturbances, and the delays of the network and NFS are all unchanged.
-    private func falseFailovers(with other: WhatIfSide.Results) throws(Interrupted) -> Figure? {
-        func relevantSettings(_ side: WhatIfSide.Results) -> [String] {
-            let model = side.report.loaded.model
-            let delays = model.environment.provenance.filter {
-                ["disturbances.", "network.", "nfs."].contains(where: $0.path.hasPrefix)
+    /// Whether the node timeout, the delays of the network or NFS, or a disturbance that can cause a failover differs.
+    private static func affectsFalseFailovers(_ old: SystemModel, _ new: SystemModel) -> Bool {
+        func differs(_ group: String) -> Bool {
+            let values: [[String]] = [old, new].map { model in
+                model.environment.provenance.filter { $0.path.hasPrefix(group) }.map(\.value)
             }
-            let commands = Disturbance.slowCommand.perMonth(model)
-            return ["\(model.conf.nodeTimeout)", "\(commands)"] + delays.map(\.value)
+            return values[0] != values[1]
         }
+        if old.conf.nodeTimeout != new.conf.nodeTimeout || differs("network.") || differs("nfs.") { return true }
+        let commandsDiffer: Bool = Disturbance.slowCommand.perMonth(old) != Disturbance.slowCommand.perMonth(new)
+        // A workload changes the pauses of forks, but most of them are far too short to matter.
+        return (commandsDiffer || differs("disturbances."))
+            && FalseFailovers.exposure(of: old) != FalseFailovers.exposure(of: new)
+    }
+
+    private func falseFailovers(with other: WhatIfSide.Results) throws(Interrupted) -> Figure? {
         func estimate(_ side: WhatIfSide.Results) throws(Interrupted) -> Estimate {
             let effort = side.report.study.assessment.effort
             let limited = effort.isFixed ? effort : effort.limited(to: Self.falseFailoverRuns)
             guard let rate = FalseFailovers.estimate(side.report.loaded.model, limited) else { throw Interrupted() }
             return rate.total
         }
-        guard relevantSettings(today) != relevantSettings(other) else { return nil }
+        guard Self.affectsFalseFailovers(today.report.loaded.model, other.report.loaded.model) else { return nil }
         let before = try falseFailoversToday.value { () throws(Interrupted) in try estimate(today) }
         let after = try estimate(other)
         return Self.figure(

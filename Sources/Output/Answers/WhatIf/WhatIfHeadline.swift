@@ -20,7 +20,7 @@ struct WhatIfHeadline {
     init() {}
 
     init(today: WhatIfSide.Results, alternative: WhatIfSide.Results) {
-        headlineOfToday = today.report.overview.headline
+        headlineOfToday = today.diffSide.overview.headline
         if today.report.study.assessment.overload == nil {
             overload = alternative.report.study.assessment.overload?.verdict
         }

@@ -246,7 +246,10 @@ package struct WhatIfSurvey {
         let hasChange = !alternative.description.label.isEmpty
         var old = tradeOffs.today.diffSide
         var new = results.diffSide
-        let load: LoadFigures? = hasChange ? LoadFigures(results, near: tradeOffs.load) : nil
+        let finished: (LoadFigures??, [DiffResult.Figure]?) = results.report.study.assessment.effort.finishedResults(
+            of: { hasChange ? LoadFigures(results, near: tradeOffs.load) : nil },
+            and: { try tradeOffs.figures(with: results) })
+        guard let load = finished.0, let tradeOffFigures = finished.1 else { throw Interrupted() }
         // An answer about some events of today's cluster shows no limit.
         if hasChange || alternative.description.events.isEmpty {
             old = tradeOffs.load.addingLatencyLimit(to: old)
@@ -274,7 +277,7 @@ package struct WhatIfSurvey {
         var cluster = diff.result
         // Keep today's name: a generated name may include the number of StatefulSets, which the change can alter.
         cluster.name = sides.old.loaded.model.name
-        cluster.figures? += try tradeOffs.figures(with: results)
+        cluster.figures? += tradeOffFigures
         var description = alternative.description
         let newAssumptions = sides.new.assumptions
         let onlyToday = sides.old.assumptions.filter { !newAssumptions.contains($0) }.map { "today \($0)" }
