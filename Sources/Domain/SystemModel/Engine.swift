@@ -27,6 +27,10 @@ package struct Engine: Sendable, Hashable, RawRepresentable, CaseIterable {
         self = found
     }
 
+    // The defaults of RawRepresentable would build the names.
+    package static func == (one: Engine, other: Engine) -> Bool { one.number == other.number }
+    package func hash(into hasher: inout Hasher) { hasher.combine(number) }
+
     /// `redis:7.0`
     package var rawValue: String { version.name }
     /// The version whose rules these are.

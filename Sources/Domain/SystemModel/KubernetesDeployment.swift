@@ -93,6 +93,8 @@ package struct KubernetesDeployment: Sendable {
         PlacementStudy(objects: objects, roster: roster, version: version)
     }
 
+    package var placementStart: PlacementStart { placementCache.start(of: self) }
+
     /// The placements that the scheduler may choose for recreated pods, with their probabilities.
     package var likelyPlacements: PlacementDistribution { placements(by: .likely) ?? .untried }
 

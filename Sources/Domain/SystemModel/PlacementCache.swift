@@ -1,4 +1,4 @@
-import Kubernetes
+package import Kubernetes
 import Parallelism
 
 /// Caches the probabilities with which the scheduler puts the pods on each set of workers, which can take seconds to
@@ -12,6 +12,26 @@ final class PlacementCache: Sendable {
 
     private let known = Memo<Key, PlacementDistribution?>()
 
+    private struct StartKey: Equatable {
+        let placement: [String?]?
+        let version: KubernetesVersion
+        let objects: ClusterObjects
+        let roster: PodRoster
+    }
+
+    private let starts = Memo<StartKey, PlacementStart>()
+
+    func start(of deployment: KubernetesDeployment) -> PlacementStart {
+        let key = StartKey(
+            placement: deployment.placement, version: deployment.version, objects: deployment.objects,
+            roster: deployment.roster)
+        return starts.value(for: key) {
+            let study = deployment.placementStudy
+            let pinned: [Placement]? = key.placement?.map { $0.map(Placement.node) ?? .notCreated }
+            return PlacementStart(study: study, objects: pinned.map(study.settled) ?? key.objects)
+        }
+    }
+
     func distribution(of study: PlacementStudy, by method: PlacementMethod) -> PlacementDistribution? {
         known.value(for: Key(method: method, inputs: study.inputs)) {
             switch method {
@@ -22,6 +42,13 @@ final class PlacementCache: Sendable {
             }
         }
     }
+}
+
+/// What every simulation of a deployment starts from.
+package struct PlacementStart: Sendable {
+    package let study: PlacementStudy
+    /// If the deployment has a placement, the claims of its pods are bound.
+    package let objects: ClusterObjects
 }
 
 /// How a distribution of placements is found; see `PlacementStudy`.

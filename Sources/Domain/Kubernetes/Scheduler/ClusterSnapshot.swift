@@ -69,7 +69,7 @@ struct PlacedPodTotals: Sendable {
         var previous: Pod?
         for pod in pods where !pod.isFinished {
             // The pods of one workload usually follow each other, so the previous pod's sums can often be reused.
-            if previous?.spec.hasSameResources(as: pod.spec) != true {
+            if previous?.hasSameResources(as: pod) != true {
                 requested = PodRequests.written(pod.spec, .placed(version))
                 nonZero = PodRequests.nonZeroOfPlaced(pod.spec, version)
                 previous = pod
@@ -79,9 +79,10 @@ struct PlacedPodTotals: Sendable {
     }
 }
 
-extension PodSpec {
-    fileprivate func hasSameResources(as other: PodSpec) -> Bool {
-        containers == other.containers && initContainers == other.initContainers && podLevel == other.podLevel
-            && overhead == other.overhead
+extension Pod {
+    /// It compares field by field, because passing a whole spec would copy it.
+    fileprivate func hasSameResources(as other: Pod) -> Bool {
+        spec.containers == other.spec.containers && spec.initContainers == other.spec.initContainers
+            && spec.podLevel == other.spec.podLevel && spec.overhead == other.spec.overhead
     }
 }
