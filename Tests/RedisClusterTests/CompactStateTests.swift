@@ -5,6 +5,11 @@ import Testing
 
 @Suite("The compact state of a large cluster loses no information")
 struct CompactStateTests {
+    @Test("nodes.conf keeps every flag that CLUSTER NODES prints")
+    func savedFlags() {
+        #expect(NodeFlags.visible == NodeFlags(NodeFlags.printed.map(\.flag)))
+    }
+
     /// Tests both sides of the moment at which the half-word millisecond counter wraps around.
     @Test(
         "Failure reports expire after their validity period, whichever node sent them",

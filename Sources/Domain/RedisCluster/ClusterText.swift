@@ -58,8 +58,10 @@ extension SavedConfig {
 }
 
 extension NodeFlags {
-    /// MEET and MIGRATE_TO exist in memory only.
-    package static let visible: NodeFlags = printed.reduce(into: []) { $0.formUnion($1.flag) }
+    /// The flags of `printed`, as a constant for the loops that save nodes.conf. The others exist in memory only.
+    package static var visible: NodeFlags {
+        [.myself, .master, .replica, .pfail, .fail, .handshake, .noAddress, .noFailover]
+    }
 }
 
 extension NodeAddress {

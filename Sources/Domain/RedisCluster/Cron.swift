@@ -184,8 +184,10 @@ extension ClusterNode {
         // `examine` changes entries, but not their number or order.
         let order = table.order.start
         let deadlines = table.deadlines.start
+        var earliest = Milliseconds.max
         for position in table.order.indices {
             let index = order[position]
+            defer { earliest = min(earliest, deadlines[Int(index)]) }
             guard checksEveryPeer || deadlines[Int(index)] < now else { continue }
             if !table.peers[Int(index)].flags.has([.myself, .noAddress, .handshake]),
                 examine(index, now, &rng, &bus, &effects)
@@ -197,8 +199,9 @@ extension ClusterNode {
         // `needsFullTick` was cleared above, but `wakeCron` may have set it again during the loop.
         if isFullTick || didSetPFail || needsFullTick {
             finishTick(didSetPFail: didSetPFail, now, &rng, &bus, &effects)
+            earliest = table.earliestDeadline
         }
-        quietUntil = nextDeadline()
+        quietUntil = nextDeadline(earliest: earliest)
     }
 
     /// The end of clusterCron: replication, manual and automatic failover, replica migration and the cluster state.
@@ -285,8 +288,7 @@ extension ClusterNode {
 
     /// The next `quietUntil`. While a peer is in handshake, every tick checks all peers, because only
     /// `reconnectPass` expires a handshake.
-    private mutating func nextDeadline() -> Milliseconds {
-        let earliest = table.earliestDeadline
+    private mutating func nextDeadline(earliest: Milliseconds) -> Milliseconds {
         if earliest == 0 {
             needsFullTick = true
             deadlinesAreStale = true

@@ -13,15 +13,21 @@ extension ClusterNode {
         return count
     }
 
+    /// The same for all peers at once, by index.
+    private func countWorkingReplicas(into working: UnsafeMutableBufferPointer<Int16>) {
+        let peers = table.peers.start
+        working.initialize(repeating: 0)
+        for index in table.peers.indices where peers[index].inUse && peers[index].master != noPeer {
+            if !peers[index].flags.has(.fail) { working[Int(peers[index].master)] += 1 }
+        }
+    }
+
     /// Whether some master has lost all its replicas, and the most working replicas that any master has.
     private var replicaCensus: (hasOrphan: Bool, mostReplicas: Int) {
         let peers = table.peers.start
         let count = table.peers.count
         return withUnsafeTemporaryAllocation(of: Int16.self, capacity: count) { working in
-            working.initialize(repeating: 0)
-            for index in 0..<count where peers[index].inUse && peers[index].master != noPeer {
-                if !peers[index].flags.has(.fail) { working[Int(peers[index].master)] += 1 }
-            }
+            countWorkingReplicas(into: working)
             var census = (hasOrphan: false, mostReplicas: 0)
             for index in 0..<count where peers[index].inUse && peers[index].isMaster {
                 let flags = peers[index].flags
@@ -44,34 +50,50 @@ extension ClusterNode {
         return census.hasOrphan && ownShardReplicas == census.mostReplicas
     }
 
-    /// Every replica picks the same `candidate`: the one with the smallest node ID among the shards with the most
-    /// working replicas. If that is this node, it moves to the first orphaned master, the `target`, after the delay.
+    /// Every replica picks the same candidate: the one with the smallest node ID among the shards with the most working
+    /// replicas.
+    private func isMigrationCandidate(_ bus: borrowing ClusterBus) -> Bool {
+        let mostReplicas = replicaCensus.mostReplicas
+        let ownName = name(Int(ClusterNode.myself), bus)
+        for other in table.peers.indices where table.peers[other].inUse && table.peers[other].master != noPeer {
+            let master = table.peers[other].master
+            guard name(other, bus) < ownName, table.peers[Int(master)].inUse, table.peers[Int(master)].isMaster
+            else { continue }
+            if workingReplicas(of: master) == mostReplicas { return false }
+        }
+        return true
+    }
+
+    /// Records since when each master has had no working replica. Returns the first such master that owns slots, or
+    /// `noPeer`.
+    private mutating func noteOrphans(_ now: Milliseconds) -> PeerIndex {
+        withUnsafeTemporaryAllocation(of: Int16.self, capacity: table.peers.count) { working in
+            countWorkingReplicas(into: working)
+            var first = noPeer
+            for position in table.order.indices {
+                let index = table.order[position]
+                let peer = table.peers[Int(index)]
+                if peer.isMaster, !peer.flags.has(.fail), peer.flags.has(.migrateTo), working[Int(index)] == 0 {
+                    if first == noPeer, peer.ownsSlots { first = index }
+                    if table.rareTimestamps(index).orphaned == 0 { table.note(now, as: \.orphaned, of: index) }
+                } else {
+                    table.note(0, as: \.orphaned, of: index)
+                }
+            }
+            return first
+        }
+    }
+
+    /// If this node is the candidate, it moves to the first orphaned master, the `target`, after the delay.
     mutating func considerMigration(_ now: Milliseconds, _ bus: inout ClusterBus, _ effects: inout Effects) {
         if migrationIsStale {
             migrationIsStale = false
             mayNeedMigration = migrationIsPossible
         }
         guard mayNeedMigration, stateIsOk, exceedsMigrationBarrier else { return }
-        let mostReplicas = replicaCensus.mostReplicas
-        var target = noPeer
-        var candidate = ClusterNode.myself
-        for position in table.order.indices {
-            let index = table.order[position]
-            let peer = table.peers[Int(index)]
-            let working = peer.isMaster ? workingReplicas(of: index) : 0
-            if peer.isMaster, !peer.flags.has(.fail), peer.flags.has(.migrateTo), working == 0 {
-                if target == noPeer, peer.ownsSlots { target = index }
-                if table.rareTimestamps(index).orphaned == 0 { table.note(now, as: \.orphaned, of: index) }
-            } else {
-                table.note(0, as: \.orphaned, of: index)
-            }
-            guard working == mostReplicas else { continue }
-            for other in table.peers.indices where table.peers[other].inUse && table.peers[other].master == index {
-                if name(other, bus) < name(Int(candidate), bus) { candidate = PeerIndex(other) }
-            }
-        }
-        guard target != noPeer, candidate == ClusterNode.myself,
-            now - table.rareTimestamps(target).orphaned > ClusterNode.migrationDelay
+        let target = noteOrphans(now)
+        guard target != noPeer, now - table.rareTimestamps(target).orphaned > ClusterNode.migrationDelay,
+            isMigrationCandidate(bus)
         else { return }
         effects.append(.observed(Observation(.migrated, table.peers[Int(target)].id)))
         // Redis 7.0.15 does not save here, so the new master is only persisted by the next unrelated save.

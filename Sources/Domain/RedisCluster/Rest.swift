@@ -67,9 +67,9 @@ extension ClusterNode {
                 table.record(pongOf: PeerIndex(index), at: min(now, table.pongReceived(PeerIndex(index)) + pause))
                 table.peers[index].replicationOffset = offset(peer.id) ?? peer.replicationOffset
             }
+            refreshDeadline(PeerIndex(index))
         }
         // Reports about a peer that is only PFAIL count again once a majority is back.
         if gossipedPfailCount > 0 { reports.postpone(by: pause) }
-        wakeCron()
     }
 }

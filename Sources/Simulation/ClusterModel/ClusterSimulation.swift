@@ -24,6 +24,8 @@ let noProcess: Int = -1
 package final class ClusterSimulation {
     package let model: SystemModel
     package let scenario: Scenario?
+    /// The scenario's first step creates the cluster.
+    let beginsWithCreation: Bool
     package let seed: UInt64
     let shape: ClusterShape
     /// The number of processes.
@@ -72,8 +74,9 @@ package final class ClusterSimulation {
 
     // Rest: shortcuts for the time in which gossip changes nothing
     var sleep = BusSleep()
-    /// Scratch storage for `unparkServers`, kept here to avoid allocations.
+    /// Scratch storage for `unparkServers` and `noteOffsets`, kept here to avoid allocations.
     var lastRounds: [(time: Int64, process: Int)] = []
+    var offsetsAtWaking: [Int64] = []
     let warmUps: SharedWarmUps
     /// If false, the bus never sleeps and each run has its own warm-up. That is slower, and a test shows that the
     /// outcomes have the same distribution.
@@ -113,6 +116,7 @@ package final class ClusterSimulation {
         self.warmUps = warmUps
         self.model = model
         self.scenario = scenario
+        beginsWithCreation = scenario?.timeline.first?.action == .create
         self.seed = seed
         shape = model.shape
         count = model.shape.nodes

@@ -24,8 +24,9 @@ extension ClusterSimulation {
         }
         nameShards()
         let members = (0..<count).filter { isMember($0) }
+        let parts: [Int?] = (0..<shape.masters).map(model.initialState.part(ofMaster:))
         for p in 0..<count {
-            if startsUnclustered || !isMember(p) { setUpUnjoined(p) } else { fillTable(p, members) }
+            if startsUnclustered || !isMember(p) { setUpUnjoined(p) } else { fillTable(p, members, parts) }
         }
         if !startsUnclustered {
             for p in members {
@@ -118,7 +119,9 @@ extension ClusterSimulation {
 
     /// Fills the node table of `p` with all members, and their roles, slots and config epochs. Unless the model says
     /// otherwise, these are as `redis-cli --cluster create` leaves them.
-    private func fillTable(_ p: Int, _ members: [Int]) {
+    ///
+    /// - Parameter parts: the slot range of each initial master.
+    private func fillTable(_ p: Int, _ members: [Int], _ parts: [Int?]) {
         nodes[p].conf = traits[p].conf
         nodes[p].startFresh(id: processes[p].nodeID, at: network.addresses[p], &rng[p].node, &bus)
         let wallTime = wall(0)
@@ -137,9 +140,9 @@ extension ClusterSimulation {
         nodes[p].table.add(contentsOf: others, linkedAt: anHourAgo, &rng[p].node.table)
         nodes[p].table.peers[Int(ClusterNode.myself)].configEpoch = initialMaster(of: p) == nil ? initialEpoch(p) : 0
         nodes[p].currentEpoch = model.initialState.currentEpoch(shape)
-        assignRoles(p, members)
+        assignRoles(p, members, parts)
         nodes[p].stateIsOk = true
-        nodes[p].size = members.count { $0 < shape.masters && model.initialState.part(ofMaster: $0) != nil }
+        nodes[p].size = members.count { $0 < shape.masters && parts[$0] != nil }
         nodes[p].firstStateCall = anHourAgo
         // clusterCron pings a random peer in every tenth run.
         nodes[p].ticksUntilRandomPing = 1 + rng[p].node.gossip.below(10)
@@ -151,7 +154,7 @@ extension ClusterSimulation {
     }
 
     /// Records each member's master or slots in the node table of `p`.
-    private func assignRoles(_ p: Int, _ members: [Int]) {
+    private func assignRoles(_ p: Int, _ members: [Int], _ parts: [Int?]) {
         for q in members {
             let index = nodes[p].table.index(of: processes[q].nodeID)
             if let master = initialMaster(of: q) {
@@ -161,7 +164,7 @@ extension ClusterSimulation {
                 }
                 nodes[p].setMaster(of: index, to: nodes[p].table.index(of: processes[master].nodeID))
             } else if q < shape.masters {
-                if let part = model.initialState.part(ofMaster: q) { nodes[p].setOwner(of: part, to: index, &bus) }
+                if let part = parts[q] { nodes[p].setOwner(of: part, to: index, &bus) }
                 if shape.hasReplicas(q) { nodes[p].table.peers[Int(index)].flags.insert(.migrateTo) }
             }
         }

@@ -21,7 +21,7 @@ struct Creation {
 
 extension ClusterSimulation {
     /// The scenario starts with servers that have no peers.
-    var startsUnclustered: Bool { scenario?.timeline.first?.action == .create || neverForms }
+    var startsUnclustered: Bool { beginsWithCreation || neverForms }
 
     /// Whether a misconfiguration keeps the servers from reaching each other, so that no MEET ever arrives.
     var neverForms: Bool { model.defect?.separatesServers ?? false }

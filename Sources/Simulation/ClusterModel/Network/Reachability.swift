@@ -105,6 +105,9 @@ struct Reachability {
         faults.contains { $0.delay == nil && !$0.isGrey && $0.parts(a, b, at: time) }
     }
 
+    /// Whether `arePartitioned` or `isHostCutOff` may be true for any process.
+    func hasPartition(at time: Int64) -> Bool { faults.contains { !$0.isGrey && $0.end(after: time) != nil } }
+
     /// Whether a fault between the two that drops only some packets has not ended.
     func isLossy(_ a: Int, _ b: Int, at time: Int64) -> Bool {
         faults.contains { $0.isLossy && time < $0.until && $0.separates(a, b) }

@@ -36,6 +36,7 @@ extension ClusterSimulation {
         guard let since = processes[p].isolatedSince else { return }
         noteChange()
         processes[p].isolatedSince = nil
+        noteOffsets()
         wakeServer(p, asleepSince: since)
     }
 }

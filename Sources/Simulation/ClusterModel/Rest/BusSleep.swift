@@ -143,12 +143,13 @@ extension ClusterSimulation {
         guard let since = sleep.since else { return }
         sleep.since = nil
         unparkServers()
+        noteOffsets()
         for p in 0..<count where processes[p].state == .running {
             if processes[p].isolatedSince == nil { wakeServer(p, asleepSince: since) } else { ensureTick(p) }
         }
     }
 
-    /// Resumes a server's gossip and its ticks.
+    /// Resumes a server's gossip and its ticks. Call `noteOffsets` first.
     func wakeServer(_ p: Int, asleepSince since: Int64) {
         // Short rests would mostly be rounded down, and the pongs would age.
         let sleptSeconds =

@@ -38,6 +38,7 @@ extension ClusterSimulation {
             guard nodes[p].isAtRest || isLoadingRDB(p), isIdle(p) else { return nil }
             presentCount += 1
         }
+        guard !hasSilentMaster else { return nil }
         var end = Self.never
         for p in 0..<count where !isAway(p) {
             if isLoadingRDB(p), hasHeardFromAll(p) { continue }
@@ -45,6 +46,21 @@ extension ClusterSimulation {
             end = min(end, endOfWait)
         }
         return end
+    }
+
+    /// Whether some server has yet to ping a master that is away, or to close its silent link. This is the usual reason
+    /// to stay awake, and `endOfWait` would take much longer to find it.
+    private var hasSilentMaster: Bool {
+        for q in 0..<count where isAway(q) {
+            for p in 0..<count where !isAway(p) && !isLoadingRDB(p) {
+                let index = nodes[p].table.index(of: processes[q].nodeID)
+                guard index != noPeer else { continue }
+                let peer = nodes[p].table.peers[Int(index)]
+                let isLinkSilent: Bool = peer.link == .connected && processes[q].state != .loading
+                if peer.ownsSlots, peer.pingSent == 0 || isLinkSilent { return true }
+            }
+        }
+        return false
     }
 
     private func isAway(_ p: Int) -> Bool { processes[p].state != .running || processes[p].isSavingBeforeExit }
@@ -103,8 +119,9 @@ extension ClusterSimulation {
         guard peer.ownsSlots, !(isAtKnownAddress && processes[q].state == .loading) else {
             return isAtKnownAddress || !hasLiveServer(at: peer.address)
         }
-        // A silent link to a master is closed and opened again before the node timeout. Sleeping through that time
-        // delays the failover by about 0.1 s.
+        // The bus stays awake while a link to a master is silent, for two reasons. Silent peers attract the random
+        // pings, so the pings to the others come in waves, and a rest would shift those. And skipped ticks are not
+        // delayed by packets, so the node timeout would often be noticed one tick later.
         return peer.link != .connected && !hasLiveServer(at: peer.address)
     }
 
@@ -113,6 +130,12 @@ extension ClusterSimulation {
     /// The noted time is that of the forced ping, although a random ping may come some seconds sooner.
     private func mayPingInSleep(_ peer: Peer, _ q: Int) -> Bool {
         !peer.ownsSlots && (processes[q].state == .absent || processes[q].isSavingBeforeExit)
+    }
+
+    /// Computes once the replication offsets that the servers would have learned from each other during a rest.
+    func noteOffsets() {
+        offsetsAtWaking.removeAll(keepingCapacity: true)
+        for q in 0..<count { offsetsAtWaking.append(offset(of: q, at: now)) }
     }
 
     /// Lets a server continue after the bus has slept; see `ClusterNode.resume`. Its peers that are away have not been
@@ -131,8 +154,9 @@ extension ClusterSimulation {
         }
         nodes[p].resume(after: pause, at: wallTime) { node in
             let q = recorder.process(of: node, count: count)
-            return q < 0 ? nil : offset(of: q, at: now)
+            return q < 0 ? nil : offsetsAtWaking[q]
         }
+        if !silentPeers.isEmpty { nodes[p].wakeCron() }
         for (index, pong) in silentPeers {
             nodes[p].table.record(pongOf: index, at: pong)
             let pingedAt = max(wall(start), pong + nodes[p].conf.maxPongAge)

@@ -22,8 +22,9 @@ extension ClusterSimulation {
         let haveTimersExpired = quietTime > longestNodeTimeout * 1_000_000
         var groups = [Group?](repeating: nil, count: count)
         for p in 0..<count where processes[p].state == .running {
-            guard let group = group(of: p) else { return false }
-            guard haveTimersExpired || isAloneAndDown(p) else { return false }
+            // An isolated server is in nobody's group, and wakes as soon as that changes.
+            guard processes[p].isolatedSince == nil else { continue }
+            guard haveTimersExpired || isAloneAndDown(p), let group = group(of: p) else { return false }
             groups[p] = group
         }
         return groups.allSatisfy { group in group?.members.allSatisfy { groups[$0] == group } ?? true }

@@ -6,15 +6,17 @@ extension ClusterSimulation {
     func configLength(_ p: Int) -> Int {
         // `vars currentEpoch N lastVoteEpoch N` and a newline.
         var length = 34 + digits(nodes[p].currentEpoch) + digits(nodes[p].lastVoteEpoch)
+        let flagLengths = Self.flagLengths
         for index in nodes[p].table.peers.indices {
             let peer = nodes[p].table.peers[index]
             guard peer.inUse, !peer.flags.has(.handshake) else { continue }
             length += lineLength(peer, pongReceived: nodes[p].table.pongReceived(PeerIndex(index)), p)
+            length += flagLengths[Int(peer.flags.intersection(.visible).rawValue)]
         }
         return length
     }
 
-    /// id, ip:port@cport, flags, master, ping-sent, pong-received, epoch, link state, slots; blanks and a newline.
+    /// id, ip:port@cport, master, ping-sent, pong-received, epoch, link state, slots; blanks and a newline.
     private func lineLength(_ peer: Peer, pongReceived: Milliseconds, _ p: Int) -> Int {
         let address = bus.addresses[Int(peer.address)]
         let idLength = 40
@@ -22,7 +24,6 @@ extension ClusterSimulation {
         // Seven blanks, the colon and the @ of the address, and the newline.
         let separators = 10
         var length = idLength + address.ip.utf8.count + digits(address.port) + digits(busPort) + separators
-        length += flagsLength(peer.flags)
         length += peer.master == noPeer ? "-".utf8.count : idLength
         length += digits(peer.pingSent) + digits(pongReceived)
         // A replica is listed with the config epoch of its master.
@@ -33,13 +34,10 @@ extension ClusterSimulation {
         return length + slotsLength(peer.slots)
     }
 
-    private static let flagLengths: [(flag: NodeFlags, length: Int)] = NodeFlags.printed.map {
-        ($0.flag, $0.word.utf8.count)
-    }
-
-    private func flagsLength(_ flags: NodeFlags) -> Int {
+    /// The length of each combination of flags, by its raw value.
+    private static let flagLengths: [Int] = (0...NodeFlags.visible.rawValue).map { rawValue in
         var length = 0
-        for printed in Self.flagLengths where flags.has(printed.flag) { length += printed.length + 1 }
+        for (flag, word) in NodeFlags.printed where flag.rawValue & rawValue != 0 { length += word.utf8.count + 1 }
         return length == 0 ? "noflags".utf8.count : length - 1
     }
 

@@ -76,23 +76,17 @@ struct Availability {
 
     mutating func beginScan() { for part in scan.indices { scan[part] = (writer: noProcess, readers: .none) } }
 
-    /// Adds a server that answers reads to the scan, for each part that it serves.
-    ///
-    /// - Parameters:
-    ///   - owners: the owner of each part in the server's node table.
-    ///   - owner: its own entry in that table, or its master's if it is a replica.
-    mutating func find(
-        _ p: Int, acceptsWrites: Bool, isMaster: Bool, _ owners: borrowing FlatArray<PeerIndex>, _ owner: PeerIndex
-    ) {
-        for part in scan.indices where owners[part] == owner {
+    /// Adds a master that answers reads to the scan, for each part that it owns in its node table.
+    mutating func find(master p: Int, acceptsWrites: Bool, _ owners: borrowing FlatArray<PeerIndex>) {
+        for part in scan.indices where owners[part] == ClusterNode.myself {
             if acceptsWrites { scan[part].writer = p }
-            if isMaster {
-                scan[part].readers = .master
-            } else if scan[part].readers == .none {
-                scan[part].readers = .replicas
-            }
+            scan[part].readers = .master
         }
     }
+
+    func lacksReader(_ part: Int) -> Bool { scan[part].readers == .none }
+
+    mutating func findReplica(of part: Int) { scan[part].readers = .replicas }
 
     /// The process that accepts a part's writes, according to the scan.
     func writer(of part: Int) -> Int { scan[part].writer }
@@ -134,12 +128,10 @@ extension ClusterSimulation {
                 availability.setGrows(p, isWritable)
                 if isWritable { countUnwritten(p) }
             }
-            guard answersReads(p, at: time), isWithMajority(p, at: time) else { continue }
-            let isMaster = nodes[p].isMaster
-            let owner = isMaster ? ClusterNode.myself : nodes[p].master
-            guard owner != noPeer else { continue }
-            availability.find(p, acceptsWrites: isWritable, isMaster: isMaster, nodes[p].owners, owner)
+            guard nodes[p].isMaster, answersReads(p, at: time), isWithMajority(p, at: time) else { continue }
+            availability.find(master: p, acceptsWrites: isWritable, nodes[p].owners)
         }
+        findReadableReplicas(at: time)
         if recorder.keepsServing {
             for part in availability.parts.indices where availability.servers[part] != availability.writer(of: part) {
                 recorder.keepServing(part: part, by: availability.writer(of: part), at: time - faultTime)
@@ -149,12 +141,24 @@ extension ClusterSimulation {
         countShards(at: time)
     }
 
+    /// Adds the replicas to the scan, for the parts without a master that answers reads.
+    private func findReadableReplicas(at time: Int64) {
+        guard let firstPart = availability.parts.indices.first(where: { availability.lacksReader($0) }) else { return }
+        for r in 0..<count where answersReads(r, at: time) && !nodes[r].isMaster {
+            let master = nodes[r].master
+            guard master != noPeer, isWithMajority(r, at: time) else { continue }
+            for part in firstPart..<availability.parts.count where nodes[r].owners[part] == master {
+                if availability.lacksReader(part) { availability.findReplica(of: part) }
+            }
+        }
+    }
+
     /// Whether `p` can reach more than half of the nodes, counting itself and dead ones. A master in a minority keeps
     /// serving for a node timeout, but most clients can't reach it, and the writes that it acknowledges are lost once
     /// it is replaced. If a host is partitioned, clients are assumed to be on the other side, however many nodes it
     /// has.
     func isOnClientsSide(_ p: Int, at time: Int64) -> Bool {
-        if network.isFaultFree { return true }
+        guard network.reachability.hasPartition(at: time) else { return true }
         if let isCutOff = network.isHostCutOff(p, at: time) { return !isCutOff }
         var reachableCount = 0
         for q in 0..<count where q == p || !network.reachability.arePartitioned(p, q, at: time) { reachableCount += 1 }
