@@ -50,7 +50,7 @@ extension ClusterNode {
         effects.append(.send(gossipMessage(type, to: index, &rng, &bus), to: index))
     }
 
-    /// Updates the peer's tick deadline after a ping or pong.
+    /// Updates the peer's tick deadline after a ping, a pong or a rest.
     @inline(__always)
     mutating func refreshDeadline(_ index: PeerIndex) {
         let deadline = deadline(of: Int(index))

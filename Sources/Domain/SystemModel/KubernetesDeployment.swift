@@ -50,7 +50,7 @@ package struct KubernetesDeployment: Sendable {
     /// The node of each pod at the start of a run, by pod number. If nil, the scheduler places the pods anew in each
     /// run.
     package var placement: [String?]?
-    /// Caches the scheduler's placement distributions. Copies of this deployment share the cache.
+    /// Caches the scheduler's placement distributions and `placementStart`. Copies of this deployment share the cache.
     fileprivate var placementCache = PlacementCache()
 
     /// Updates the objects so that their sets match the roster's.

@@ -3,7 +3,7 @@ import Parallelism
 
 /// Caches the probabilities with which the scheduler puts the pods on each set of workers, which can take seconds to
 /// compute. Changed copies of a deployment share it, because most changes, such as a hook or a setting, don't affect
-/// the scheduler.
+/// the scheduler. It also keeps the `PlacementStart` of each copy that is simulated.
 final class PlacementCache: Sendable {
     private struct Key: Equatable {
         let method: PlacementMethod

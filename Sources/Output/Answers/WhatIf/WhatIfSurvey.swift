@@ -145,7 +145,9 @@ package struct WhatIfSurvey {
             cluster.alternative = alternative.description
             var headline = WhatIfHeadline()
             if let tradeOffs, let results = simulated[index] {
-                cluster = try compare(alternative, sides: (baselineSide, sides[index]), results, tradeOffs)
+                cluster = try options.study(total: nil) { _ in
+                    try compare(alternative, sides: (baselineSide, sides[index]), results, tradeOffs)
+                }
                 if question.hasChange, !question.chains.isEmpty {
                     cluster.alternative?.otherRegressions = try sideEffects.regressions(in: alternative.loaded).filter {
                         gate.reason(forAccepting: $0.id) == nil

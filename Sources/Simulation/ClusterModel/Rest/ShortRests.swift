@@ -119,9 +119,9 @@ extension ClusterSimulation {
         guard peer.ownsSlots, !(isAtKnownAddress && processes[q].state == .loading) else {
             return isAtKnownAddress || !hasLiveServer(at: peer.address)
         }
-        // The bus stays awake while a link to a master is silent, for two reasons. Silent peers attract the random
-        // pings, so the pings to the others come in waves, and a rest would shift those. And skipped ticks are not
-        // delayed by packets, so the node timeout would often be noticed one tick later.
+        // The bus stays awake while a link to a master is silent, because a rest would change the time of the
+        // failover. Skipped ticks are not delayed by packets, so the node timeout is often noticed one tick later. With
+        // that corrected, the loss of a third of 60 servers still ended 0.2 s too soon.
         return peer.link != .connected && !hasLiveServer(at: peer.address)
     }
 

@@ -5,7 +5,7 @@ import SystemModel
 /// Which slots have a master that accepts writes, and a server that answers reads, over time.
 ///
 /// Slots are tracked by part: a range of slots with one owner. After each change, `servingChanged` scans all servers
-/// with `beginScan`, `find` and `endScan`.
+/// with `beginScan`, `find`, `findReplica` and `endScan`.
 struct Availability {
     /// By slot range: the time in which no master accepts its writes.
     private(set) var parts: [Downtime] = []
