@@ -42,7 +42,7 @@ package enum Disturbance: String, Sendable, CaseIterable {
         }
     }
 
-    /// The rate of those that last at least this multiple of the node timeout.
+    /// How often per month it lasts at least this multiple of the node timeout, in the whole cluster.
     fileprivate func perMonth(_ model: SystemModel, longerThan multiple: Double) -> Double {
         perMonth(model) * (1 - fraction(shorterThan: multiple * Double(model.conf.nodeTimeout) * 1e6, in: model))
     }
@@ -121,7 +121,7 @@ package struct FalseFailovers: Sendable {
         }
     }
 
-    /// How often per month each disturbance lasts longer than each edge; 0 if that is negligible.
+    /// For each disturbance and each of `edges`, how often per month it lasts longer; 0 if that is negligible.
     package static func exposure(of model: SystemModel) -> [Double] {
         Disturbance.allCases.flatMap { disturbance in
             edges.map { disturbance.perMonth(model, longerThan: $0) }.map { $0 > negligibleRate ? $0 : 0 }

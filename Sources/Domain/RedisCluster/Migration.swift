@@ -13,7 +13,7 @@ extension ClusterNode {
         return count
     }
 
-    /// The same for all peers at once, by index.
+    /// Writes each peer's number of replicas that are not FAIL to `working`, at the peer's index.
     private func countWorkingReplicas(into working: UnsafeMutableBufferPointer<Int16>) {
         let peers = table.peers.start
         working.initialize(repeating: 0)

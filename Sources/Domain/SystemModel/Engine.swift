@@ -27,7 +27,7 @@ package struct Engine: Sendable, Hashable, RawRepresentable, CaseIterable {
         self = found
     }
 
-    // The defaults of RawRepresentable would build the names.
+    // RawRepresentable's own `==` and `hash` would build `rawValue` as a string each time, which is slow.
     package static func == (one: Engine, other: Engine) -> Bool { one.number == other.number }
     package func hash(into hasher: inout Hasher) { hasher.combine(number) }
 

@@ -44,7 +44,7 @@ final class PlacementCache: Sendable {
     }
 }
 
-/// What every simulation of a deployment starts from.
+/// The scheduler's view of a deployment's pods, and its Kubernetes objects at the start of a run.
 package struct PlacementStart: Sendable {
     package let study: PlacementStudy
     /// If the deployment has a placement, the claims of its pods are bound.

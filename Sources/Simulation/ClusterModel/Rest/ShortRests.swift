@@ -120,8 +120,8 @@ extension ClusterSimulation {
             return isAtKnownAddress || !hasLiveServer(at: peer.address)
         }
         // The bus stays awake while a link to a master is silent, because a rest would change the time of the
-        // failover. Skipped ticks are not delayed by packets, so the node timeout is often noticed one tick later. With
-        // that corrected, the loss of a third of 60 servers still ended 0.2 s too soon.
+        // failover. Skipped ticks are not delayed by packets, so the node timeout would often be noticed one tick later.
+        // Even with exact ticks, a rest makes the failover about 0.2 s too early if a third of the servers are silent.
         return peer.link != .connected && !hasLiveServer(at: peer.address)
     }
 

@@ -86,6 +86,7 @@ struct Availability {
 
     func lacksReader(_ part: Int) -> Bool { scan[part].readers == .none }
 
+    /// Records in the scan that a replica answers the reads of a part.
     mutating func findReplica(of part: Int) { scan[part].readers = .replicas }
 
     /// The process that accepts a part's writes, according to the scan.
