@@ -120,7 +120,7 @@ extension ClusterSimulation {
             return isAtKnownAddress || !hasLiveServer(at: peer.address)
         }
         // The bus stays awake while a link to a master is silent, because a rest would change the time of the
-        // failover. Skipped ticks are not delayed by packets, so the node timeout would often be noticed one tick later.
+        // failover. Skipped ticks are not delayed by packets, so the node timeout would often be noticed a tick later.
         // Even with exact ticks, a rest makes the failover about 0.2 s too early if a third of the servers are silent.
         return peer.link != .connected && !hasLiveServer(at: peer.address)
     }
