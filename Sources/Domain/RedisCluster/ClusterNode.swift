@@ -56,7 +56,7 @@ package struct ClusterNode: ~Copyable, Sendable {
     var amongMinorityTime: Milliseconds = 0
     /// A master that has just started is waiting to learn whether it has been replaced.
     var awaitsWritableDelay = false
-    /// The next tick that is not quiet looks at every peer, due or not.
+    /// The next tick that is not quiet recomputes every peer's deadline.
     var deadlinesAreStale = true
     /// The cached result of clusterCron's test for replica migration. It changes with roles, slots and FAIL flags.
     var mayNeedMigration = false

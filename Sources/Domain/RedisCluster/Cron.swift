@@ -6,7 +6,7 @@
 /// (`lacksLinks`), ticks just reconnect, so a dead peer is cheap to simulate.
 ///
 /// The deadlines are only a cache: anything that could make a tick act earlier calls `wakeCron`, after which a tick
-/// checks every peer. A test compares runs with and without the cache.
+/// recomputes them all. A test compares runs with and without the cache.
 ///
 /// `rules` has the differences from Redis 7.0.15. A `pingSent` of 0 means that no ping is unanswered, and
 /// `flags.has([...])` is true if any of the flags is set.
@@ -16,22 +16,6 @@ extension ClusterNode {
     package mutating func passQuietTick(at now: Milliseconds) -> Bool {
         guard now <= quietUntil, ticksUntilRandomPing > 1 else { return false }
         ticksUntilRandomPing -= 1
-        return true
-    }
-
-    /// A deadline may be stale, because gossip updates pong times without postponing it. Returns true, and updates
-    /// `quietUntil`, if a tick at `now` has nothing due after all. If it returns false, the tick's behaviour is
-    /// unchanged.
-    package mutating func findsNothingDue(at now: Milliseconds) -> Bool {
-        guard !needsFullTick else { return false }
-        let deadlines = table.deadlines.start
-        var earliest = Milliseconds.max
-        for index in table.deadlines.indices {
-            if deadlines[index] < now { deadlines[index] = deadline(of: index) }
-            earliest = min(earliest, deadlines[index])
-        }
-        guard now <= earliest else { return false }
-        quietUntil = earliest
         return true
     }
 
@@ -177,31 +161,32 @@ extension ClusterNode {
     private mutating func failurePass(
         _ now: Milliseconds, isFullTick: Bool, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
-        let checksEveryPeer = deadlinesAreStale
+        if deadlinesAreStale {
+            for position in table.order.indices { refreshDeadline(table.order[position]) }
+        }
         needsFullTick = false
         deadlinesAreStale = false
         var didSetPFail = false
+        var positions: Range<Int> = table.findDuePeers(at: now, maxPongAge: conf.maxPongAge)
+        // During a manual failover, its replica is pinged in every tick.
+        let replicaTakingOver: PeerIndex = manualFailover.end != 0 ? manualFailover.replica : noPeer
+        if replicaTakingOver != noPeer { positions = table.order.indices }
         // `examine` changes entries, but not their number or order.
-        let order = table.order.start
-        let deadlines = table.deadlines.start
-        var earliest = Milliseconds.max
-        for position in table.order.indices {
-            let index = order[position]
-            defer { earliest = min(earliest, deadlines[Int(index)]) }
-            guard checksEveryPeer || deadlines[Int(index)] < now else { continue }
+        for position in positions {
+            let index = table.order[position]
+            guard table.deadlines[Int(index)] < now || index == replicaTakingOver else { continue }
             if !table.peers[Int(index)].flags.has([.myself, .noAddress, .handshake]),
                 examine(index, now, &rng, &bus, &effects)
             {
                 didSetPFail = true
             }
-            deadlines[Int(index)] = deadline(of: Int(index))
+            refreshDeadline(index)
         }
         // `needsFullTick` was cleared above, but `wakeCron` may have set it again during the loop.
         if isFullTick || didSetPFail || needsFullTick {
             finishTick(didSetPFail: didSetPFail, now, &rng, &bus, &effects)
-            earliest = table.earliestDeadline
         }
-        quietUntil = nextDeadline(earliest: earliest)
+        quietUntil = nextDeadline(earliest: table.earliestDeadline)
     }
 
     /// The end of clusterCron: replication, manual and automatic failover, replica migration and the cluster state.
@@ -270,6 +255,7 @@ extension ClusterNode {
     }
 
     /// The earliest time at which the failure pass may have to act on a peer; 0 means at every tick.
+    @inline(__always)
     mutating func deadline(of index: Int) -> Milliseconds {
         let peer = table.peers.start + index
         let flags = peer.pointee.flags

@@ -18,7 +18,9 @@ package struct NodeTable: ~Copyable, Sendable {
     /// Entries in iteration order: bucket by bucket, newest first inside a chain.
     package private(set) var order = FlatArray<PeerIndex>()
     /// When a tick next has to look at each peer, by index; see `Cron`.
-    var deadlines = FlatArray<Milliseconds>()
+    private(set) var deadlines = FlatArray<Milliseconds>()
+    /// No deadline is earlier than this.
+    private(set) var earliestDeadline: Milliseconds = 0
     /// When the outbound link object to each peer was created, by index: connect start, not completion.
     package var linksCreated = FlatArray<Milliseconds>()
     /// Each peer's known shard, by index: the ID of its original master (updateShardId).
@@ -99,19 +101,37 @@ package struct NodeTable: ~Copyable, Sendable {
         Int(id) < indexByID.count ? indexByID[Int(id)] : noPeer
     }
 
-    /// The least of `deadlines`.
-    var earliestDeadline: Milliseconds {
-        let start = deadlines.start
-        let count = deadlines.count
+    /// The positions in `order` among which are all peers whose deadlines have passed. The caller must set their
+    /// deadlines again, because `earliestDeadline` then covers only the other peers.
+    ///
+    /// Gossip renews pongs without moving their deadlines, so this does it for all peers at once. It reads only the
+    /// gossip states, which take few cache lines, and its loop has no branch that could be mispredicted.
+    mutating func findDuePeers(at now: Milliseconds, maxPongAge: Milliseconds) -> Range<Int> {
+        guard earliestDeadline < now else { return 0..<0 }
+        let firstPingDue: Milliseconds = Milliseconds(peers.firstSecond) * 1000 + maxPongAge
         var earliest = Milliseconds.max
-        var index = 0
-        // The early exit at 0, the least possible deadline, deliberately keeps the compiler from vectorising this loop:
-        // 64-bit vector comparisons are slower on baseline x86-64.
-        while index < count, earliest > 0 {
-            earliest = min(earliest, start[index])
-            index &+= 1
+        var firstDue: Int = order.count
+        var endOfDue: Int = 0
+        for position in order.indices {
+            let state: GossipState = gossipState(inOrder: position)
+            // Otherwise the deadline is not that of the next ping, or the pong is too old for the gossip state.
+            let isPingNext: Bool = !state.flags.has([.awaitingPong, .handshake]) && state.seconds != 0
+            let pingDue: Milliseconds = isPingNext ? firstPingDue &+ Milliseconds(state.seconds) &* 1000 : 0
+            let deadline: Milliseconds = max(deadlines[Int(order[position])], pingDue)
+            deadlines[Int(order[position])] = deadline
+            let isDue: Bool = deadline < now
+            earliest = min(earliest, isDue ? .max : deadline)
+            firstDue = min(firstDue, isDue ? position : .max)
+            endOfDue = isDue ? position &+ 1 : endOfDue
         }
-        return earliest
+        earliestDeadline = earliest
+        return min(firstDue, endOfDue)..<endOfDue
+    }
+
+    @inline(__always)
+    mutating func set(deadline: Milliseconds, of index: PeerIndex) {
+        deadlines[Int(index)] = deadline
+        earliestDeadline = min(earliestDeadline, deadline)
     }
 
     /// Peer indices by contact; valid until the table next changes.
@@ -159,7 +179,7 @@ package struct NodeTable: ~Copyable, Sendable {
             linksCreated.append(0)
             shards.append(entry.id)
         }
-        deadlines[Int(index)] = 0
+        set(deadline: 0, of: index)
         linksCreated[Int(index)] = 0
         shards[Int(index)] = entry.id
         addToIndexes(entry.contact, as: index)
@@ -184,6 +204,7 @@ package struct NodeTable: ~Copyable, Sendable {
             if count >= bucketCount { bucketCount *= 2 }
             count += 1
         }
+        earliestDeadline = 0
         rebuildOrder(newest: noPeer)
     }
 

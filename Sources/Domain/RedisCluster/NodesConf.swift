@@ -26,25 +26,25 @@ package struct SavedConfig: Sendable {
 extension ClusterNode {
     /// Writes the table into `saved`, whose storage is reused.
     package mutating func save(into saved: inout SavedConfig, _ bus: inout ClusterBus) {
-        saved.lines.reserveCapacity(table.count)
+        // No line has the number `.max`.
+        saved.lines += repeatElement(.max, count: max(0, table.order.count - saved.lines.count))
         var length = 0
-        for position in table.order.indices {
-            let index = table.order[position]
-            if table.peers[Int(index)].flags.has(.handshake) { continue }
-            let line = savedLine(index)
-            if length == saved.lines.count {
-                saved.lines.append(bus.savedLines.number(of: line))
-            } else if !bus.savedLines.has(line, as: saved.lines[length]) {
+        saved.lines.withUnsafeMutableBufferPointer { numbers in
+            for position in table.order.indices {
+                let index = table.order[position]
+                if table.peers[Int(index)].flags.has(.handshake) { continue }
+                let line = savedLine(index)
                 // Most lines are the same as in the last save.
-                saved.lines[length] = bus.savedLines.number(of: line)
+                if !bus.savedLines.has(line, as: numbers[length]) { numbers[length] = bus.savedLines.number(of: line) }
+                length &+= 1
             }
-            length += 1
         }
         if length < saved.lines.count { saved.lines.removeLast(saved.lines.count - length) }
         saved.currentEpoch = currentEpoch
         saved.lastVoteEpoch = lastVoteEpoch
     }
 
+    @inline(__always)
     private func savedLine(_ index: PeerIndex) -> NodesConfLine {
         let peer = table.peers[Int(index)]
         let master = peer.master == noPeer ? nil : table.peers[Int(peer.master)]

@@ -11,6 +11,8 @@ package struct Peers: ~Copyable, Sendable {
     private var rareTimestamps = FlatArray<RareTimestamps>()
     /// The unused indices of `rareTimestamps`.
     private var freeRareTimestamps = FlatArray<Int16>()
+    /// Never read. It makes the compiler pass this struct by address instead of copying it for each call.
+    private let passedByAddress = PassedByAddress()
 
     package var count: Int { @inline(__always) get { entries.count } }
     package var indices: Range<Int> { @inline(__always) get { entries.indices } }

@@ -54,7 +54,7 @@ extension ClusterNode {
     @inline(__always)
     mutating func refreshDeadline(_ index: PeerIndex) {
         let deadline = deadline(of: Int(index))
-        table.deadlines[Int(index)] = deadline
+        table.set(deadline: deadline, of: index)
         if deadline < quietUntil { quietUntil = deadline }
     }
 

@@ -74,17 +74,9 @@ extension ClusterSimulation {
         let upcoming = servers.ticks.next(p)
         // A tick begins at `baseTime` plus its `since`, which is a running total.
         let baseTime = max(process.pointee.tickAt, process.pointee.busyUntil) &- upcoming.pointee.since
-        var quietEnd = simulatedTime(endOf: node.pointee.quietUntil)
+        let lastStart: Int64 = min(time, simulatedTime(endOf: node.pointee.quietUntil) &- 1)
         var ticksPassed = 0
-        while ticksPassed < maxTicks {
-            let tickStart = baseTime &+ upcoming[ticksPassed].since
-            if tickStart > time { break }
-            if tickStart >= quietEnd {
-                guard node.pointee.findsNothingDue(at: wall(tickStart &+ upcoming[ticksPassed].cost)) else { break }
-                quietEnd = simulatedTime(endOf: node.pointee.quietUntil)
-            }
-            ticksPassed &+= 1
-        }
+        while ticksPassed < maxTicks, baseTime &+ upcoming[ticksPassed].since <= lastStart { ticksPassed &+= 1 }
         guard ticksPassed > 0 else { return false }
         let lastTick = upcoming[ticksPassed &- 1]
         var end = baseTime &+ lastTick.since &+ lastTick.cost
