@@ -48,6 +48,8 @@ package final class SimulatedDriver: RolloutDriver {
     /// The usual duration of a call of kubectl, and of a reading of all servers; s.
     private static let callSeconds: Double = 0.2
     private static let observationSeconds: Double = 0.5
+    /// From one reading to the next, while the rollout waits; s.
+    private static let pollSeconds: Double = 1 + observationSeconds
 
     /// - Parameter simulation: of `RemoteControl.scenario`, on a model that has all servers of the plan.
     package init(_ plan: RolloutPlan, in simulation: ClusterSimulation, run: Int) {
@@ -97,7 +99,7 @@ package final class SimulatedDriver: RolloutDriver {
             return
         }
         for _ in 0..<20 where control.server(restarting) == nil {
-            control.advance(seconds: 1 + Self.observationSeconds)
+            control.advance(seconds: Self.pollSeconds)
         }
     }
 
@@ -265,8 +267,10 @@ package final class SimulatedDriver: RolloutDriver {
     private func move(_ slots: [Int], from source: Int, to target: Int, _ method: MigrationMethod) throws(CallFailure) {
         let movedIfInterrupted = method == .keyByKey ? slots.count / 2 : 0
         let movedCount = interruptsNextMove ? movedIfInterrupted : slots.count
-        let seconds =
+        var seconds =
             resharding?.seconds(toMove: movedCount, method, masters: control.slotCounts(seenBy: source).count) ?? 0
+        // An atomic migration runs in the background, so `apply` sees its end only at the next poll.
+        if method != .keyByKey { seconds = (seconds / Self.pollSeconds).rounded(.up) * Self.pollSeconds }
         let servers = [source, target]
         let generations = servers.map { control.server($0)?.generation }
         control.advance(seconds: seconds)
