@@ -120,7 +120,6 @@ extension RolloutController {
     /// Repeats CLUSTER MEET for an added server that no member knows any more. Since Redis 7.2, a CLUSTER FORGET is
     /// gossiped for a minute, so a server that rejoins soon after an undo can be dropped again.
     func meetForgotten() -> RolloutDecision? {
-        guard let master = cluster.shards.first?.master else { return nil }
         let forgotten = members.first { server in
             guard progress.joined.contains(server.name), let serverStatus = server.status, !serverStatus.peers.isEmpty
             else {
@@ -128,7 +127,8 @@ extension RolloutController {
             }
             return members.allSatisfy { $0.status != nil && $0.status?.peer(serverStatus.id) == nil }
         }
-        return forgotten.map { .perform(.meet([$0.name], other: master)) }
+        guard let forgotten, let master = cluster.shards.first?.master else { return nil }
+        return .perform(.meet([forgotten.name], other: master))
     }
 
     /// A Redis replica that has learnt its master's new address by gossip tries the old one for ever. That happens if

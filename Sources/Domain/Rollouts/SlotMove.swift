@@ -149,8 +149,13 @@ struct ObservedShard {
     let capacity: Int64?
 
     init?(of server: ObservedCluster.Server, in cluster: ObservedCluster) {
+        self.init(of: server) { id in cluster.servers.filter { $0.status?.master == id } }
+    }
+
+    /// - Parameter replicas: the servers that replicate the master with this ID.
+    init?(of server: ObservedCluster.Server, replicas: (NodeName) -> [ObservedCluster.Server]) {
         guard let status = server.status, status.master == nil else { return nil }
-        let members = [server] + cluster.servers.filter { $0.status?.master == status.id }
+        let members = [server] + replicas(status.id)
         master = server.name
         self.status = status
         servers = members.map(\.name)
@@ -188,7 +193,10 @@ extension ObservedCluster {
 
     /// The shards that own slots.
     var shards: [ObservedShard] {
-        servers.filter { $0.status?.ownsSlots == true }.compactMap { ObservedShard(of: $0, in: self) }
+        let byMaster: [NodeName?: [Server]] = Dictionary(grouping: servers) { $0.status?.master }
+        return byMaster[nil, default: []].filter { $0.status?.ownsSlots == true }.compactMap { master in
+            ObservedShard(of: master) { byMaster[$0, default: []] }
+        }
     }
 
     /// The server names of each shard that owns slots, with the master first.

@@ -56,20 +56,30 @@ package struct FailbackPlan {
 
     /// Adds a master to the counts of its worker and zone (+1) or removes it (-1), and updates the cost.
     private mutating func adjustCounts(for master: Int, by change: Int) {
+        let worker = workerOfServer[master]
+        let zone = zoneOfWorker[worker]
+        cost += costChange(ofWorker: worker, by: change) + costChange(ofZone: zone, by: change)
+        mastersOnWorker[worker] += change
+        if zone >= 0 { mastersInZone[zone] += change }
+    }
+
+    private func costChange(ofWorker worker: Int, by change: Int) -> Int {
+        costChange(from: mastersOnWorker[worker], by: change, excess: Self.weights.workerExcess, squares: 1)
+    }
+
+    private func costChange(ofZone zone: Int, by change: Int) -> Int {
+        guard zone >= 0 else { return 0 }
+        let weights = Self.weights
+        return costChange(
+            from: mastersInZone[zone], by: change, excess: weights.zoneExcess, squares: weights.zoneSquares)
+    }
+
+    private func costChange(from masters: Int, by change: Int, excess: Int, squares: Int) -> Int {
         // A sum of squares is smallest if the masters are spread evenly.
-        func domainCost(_ masters: Int, excess: Int, squares: Int) -> Int {
+        func domainCost(_ masters: Int) -> Int {
             max(0, masters - maxLostMasters) * excess + masters * masters * squares
         }
-        let worker = workerOfServer[master]
-        let weights = Self.weights
-        cost -= domainCost(mastersOnWorker[worker], excess: weights.workerExcess, squares: 1)
-        mastersOnWorker[worker] += change
-        cost += domainCost(mastersOnWorker[worker], excess: weights.workerExcess, squares: 1)
-        let zone = zoneOfWorker[worker]
-        guard zone >= 0 else { return }
-        cost -= domainCost(mastersInZone[zone], excess: weights.zoneExcess, squares: weights.zoneSquares)
-        mastersInZone[zone] += change
-        cost += domainCost(mastersInZone[zone], excess: weights.zoneExcess, squares: weights.zoneSquares)
+        return domainCost(masters + change) - domainCost(masters)
     }
 
     /// Makes the server its shard's master, updates the cost, and returns the move that undoes this.
@@ -82,10 +92,15 @@ package struct FailbackPlan {
         return (move.shard, oldMaster)
     }
 
-    private mutating func cost(after move: Move) -> Int {
-        let undo = promote(move)
-        defer { promote(undo) }
-        return cost
+    private func cost(after move: Move) -> Int {
+        let oldWorker: Int = workerOfServer[masters[move.shard]]
+        let newWorker: Int = workerOfServer[move.server]
+        guard oldWorker != newWorker else { return cost }
+        let newCost: Int = cost + costChange(ofWorker: oldWorker, by: -1) + costChange(ofWorker: newWorker, by: 1)
+        let oldZone: Int = zoneOfWorker[oldWorker]
+        let newZone: Int = zoneOfWorker[newWorker]
+        guard oldZone != newZone else { return newCost }
+        return newCost + costChange(ofZone: oldZone, by: -1) + costChange(ofZone: newZone, by: 1)
     }
 
     /// Nil if neither one promotion nor two lower the cost.
@@ -96,7 +111,7 @@ package struct FailbackPlan {
 
     /// The cheapest promotion in the shards from `firstShard` on; nil unless its cost is below `limit`, which defaults
     /// to the current cost.
-    private mutating func bestMove(from firstShard: Int = 0, below limit: Int? = nil) -> (move: Move, cost: Int)? {
+    private func bestMove(from firstShard: Int = 0, below limit: Int? = nil) -> (move: Move, cost: Int)? {
         var best: (move: Move, cost: Int)?
         var lowestCost = limit ?? cost
         for shard in firstShard..<shards.count {

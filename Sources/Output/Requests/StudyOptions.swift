@@ -11,6 +11,8 @@ package struct StudyOptions: Sendable {
     package let threads: Int
     /// Shared by all copies.
     package let pool: SimulationPool
+    /// False for a study that runs beside another, which shows the progress of both.
+    package var showsProgress: Bool = true
     private var defaultRuns = SampleSize.usual
 
     package init(_ input: ClusterInput, runs: Int? = nil, seed: Int = 1, threads: Int = 1) {
@@ -27,6 +29,7 @@ package struct StudyOptions: Sendable {
     package var runCount: Int { requestedRuns ?? defaultRuns }
     package var hasRequestedRuns: Bool { requestedRuns != nil }
     package var host: any StudyHost { input.host }
+    package var progressHost: any StudyHost { showsProgress ? host : SilentHost() }
     package var shouldStop: @Sendable () -> Bool { { [host] in host.isInterrupted } }
 
     /// The same options, with the default number of runs for a cluster of this size.
@@ -45,13 +48,13 @@ package struct StudyOptions: Sendable {
     ///
     /// - Parameter total: the number of runs; nil if it depends on their results.
     package func study<Study>(total: Int?, _ study: (Effort) throws -> Study) rethrows -> Study {
+        let host: any StudyHost = progressHost
         host.willSimulate(context: "It happened with \(input.name) and --seed \(seed).")
         host.show(.began(total: total))
         defer { host.show(.ended) }
         return try study(
             Effort(
                 runCount: runCount, isFixed: hasRequestedRuns, seed: UInt64(seed), pool: pool,
-                shouldStop: shouldStop, onProgress: { [host] in host.show(.finishedRuns($0)) }))
+                shouldStop: shouldStop, onProgress: { host.show(.finishedRuns($0)) }))
     }
-
 }

@@ -25,9 +25,22 @@ package final class Planner: Sendable {
 
     /// The cheapest steps that meet the goal, as far as that is possible without harm.
     ///
-    /// - Parameter isBrief: skips the search for the best plan without new workers, which the screen does not show.
-    package func plan(isBrief: Bool = false) throws(Interrupted) -> Plan {
+    /// - Parameters:
+    ///   - isBrief: skips the search for the best plan without new workers, which the screen does not show.
+    ///   - onChoice: gets the plan's `fixes` and its `after`, and runs while the rest of the plan is simulated.
+    package func plan(
+        isBrief: Bool = false, onChoice: @escaping @Sendable ([Proposal], Assessment) -> Void = { _, _ in }
+    ) throws(Interrupted) -> Plan {
         let choice = try choose()
+        let chosen: Candidate = addingStepsForClients(to: choice.result.candidate)
+        let (plan, _) = today.effort.finishedResults(
+            of: { [self] in try self.plan(of: choice, isBrief: isBrief) },
+            and: { [after = chosen.assessment] in onChoice(chosen.sequence.fixes, after) })
+        guard let plan else { throw Interrupted() }
+        return plan
+    }
+
+    private func plan(of choice: Choice, isBrief: Bool) throws(Interrupted) -> Plan {
         var plan = try plan(of: choice.result, choice.search, offer: choice.offer, helpsClients: true)
         plan.safer = try saferStep(than: choice.result.candidate)
         // Later candidates share the runs of earlier ones, so the optional search comes last.

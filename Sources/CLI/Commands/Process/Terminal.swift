@@ -11,6 +11,8 @@ final class Terminal: StudyHost {
     private struct State {
         var bar: ProgressBar?
         var studies = 0
+        /// The studies that have begun but not ended. One that begins inside another is a part of it.
+        var depth: Int = 0
         var runs = 0
         var handlesSignals = false
         /// The rows to erase when the study ends.
@@ -48,8 +50,11 @@ final class Terminal: StudyHost {
         state.withLock { state in
             switch update {
             case .firstVerdicts(let lines, let isSlow):
+                state.erase()
                 if !isQuiet, Console.errorWidth != nil || isSlow { state.temporaryRows = Self.show(lines()) }
             case .began(let total):
+                state.depth += 1
+                guard state.depth == 1 else { return }
                 if state.bar == nil { state.bar = ProgressBar(total: nil, isWanted: !isQuiet) }
                 state.studies += 1
                 state.bar?.total = state.studies == 1 ? total : nil
@@ -61,7 +66,9 @@ final class Terminal: StudyHost {
             case .finishedRuns(let runs):
                 state.runs = max(state.runs, runs)
                 state.bar?.show(runs)
-            case .ended: state.erase()
+            case .ended:
+                state.depth -= 1
+                if state.depth == 0 { state.erase() }
             }
         }
     }

@@ -73,7 +73,7 @@ extension OverviewSurvey {
         // The gate and the search for manual recoveries are one step each.
         if !gate.conditions.isEmpty { stepCount += 1 }
         if scope != .gate { stepCount += 1 }
-        let progress = StepCounter(total: stepCount, host: options.host)
+        let progress = StepCounter(total: stepCount, host: options.progressHost)
         // Findings need no simulation, so an interrupted overview has them too.
         var lacksFindings = later.contains(.findings)
         defer { if lacksFindings { report.problems = Self.problems(report.loaded) } }
@@ -141,15 +141,13 @@ extension OverviewSurvey {
         case .plan:
             let reader = options.input.replacing(overrides: overrides).patchReader(
                 of: withEvents.loaded, counts: counts, clients: clients)
-            let plan = try Planner(today, goal: request.goal, year: outlook, reader: reader).plan(isBrief: isBrief)
-            // Both restart every pod, which is one long run in a large cluster.
-            let finished = today.effort.finishedResults(
-                of: { PlanReport(plan: plan, today: today, reader: reader, conditions: request.conditions) },
-                and: {
-                    plan.steps.isEmpty
-                        ? nil : try ClientForecasts(plan.after, named: clients).waits(in: .rollingRestart)?.clients
-                })
-            guard let planReport = finished.0, let waits = finished.1 else { throw Interrupted() }
+            let planner = Planner(today, goal: request.goal, year: outlook, reader: reader)
+            // The rollout restarts every pod, which is one long run in a large cluster. The reader keeps its result.
+            let plan = try planner.plan(isBrief: isBrief) { fixes, after in _ = reader.cost(of: fixes, after: after) }
+            let planReport = PlanReport(plan: plan, today: today, reader: reader, conditions: request.conditions)
+            let waits =
+                plan.steps.isEmpty
+                ? nil : try ClientForecasts(plan.after, named: clients).waits(in: .rollingRestart)?.clients
             return { report in
                 report.restartWaitsAfterPlan = waits
                 report.study.add(plan)

@@ -124,7 +124,7 @@ package struct OverviewSurvey: Sendable {
         }
         // Show the verdicts that need no simulation while the user waits for the rest.
         let earlyVerdictLines = { EarlyVerdicts.lines(state, name: loaded.model.name, estimate: estimate) }
-        options.host.show(.firstVerdicts(lines: earlyVerdictLines, isSlow: size.isHuge))
+        options.progressHost.show(.firstVerdicts(lines: earlyVerdictLines, isSlow: size.isHuge))
         let limits = loaded.capacityLimits
         let envelope = ResultEnvelope(
             "overview", arguments: options.input.arguments, loaded: loaded, scenario: nil, settings: overrides)

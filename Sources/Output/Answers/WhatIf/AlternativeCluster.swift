@@ -56,6 +56,7 @@ struct AlternativeCluster {
             return
         }
         try raiseBudget(of: today)
+        loaded.sharePlacements(with: today)
         addCaveats(comparedWith: today)
         findObstacle(question, today: today)
         hasSaferRoles = description.obstacle == nil && repairsRoles(of: today.model)

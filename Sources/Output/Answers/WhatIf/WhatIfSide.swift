@@ -84,10 +84,26 @@ struct WhatIfSide {
         return question.chains[index].allSatisfy { $0.name.split(separator: "-").contains("nfs") }
     }
 
-    /// Simulates the question's chains, or all events of the overview if it has none.
+    /// The results of this side, and then those of the others. The first of these is simulated at the same time as this
+    /// one, because the forecast of a year uses only one core.
     ///
     /// - Parameter sets: the StatefulSets that select the cluster; nil if the input has only one.
-    func simulate(with survey: OverviewSurvey, sets: [String]?) throws -> Results {
+    func simulate(and others: [WhatIfSide], with survey: OverviewSurvey, sets: [String]?) throws -> [Results] {
+        guard let first = others.first else { return [try simulate(with: survey, sets: sets)] }
+        var silent: OverviewSurvey = survey
+        silent.options.showsProgress = false
+        let finished: (Results?, Results?) = survey.options.study(total: nil) { [silent] effort in
+            effort.finishedResults(
+                of: { try simulate(with: survey, sets: sets) }, and: { try first.simulate(with: silent, sets: sets) })
+        }
+        guard let own = finished.0, let other = finished.1 else { throw Interrupted() }
+        return try [own, other] + others.dropFirst().map { try $0.simulate(with: survey, sets: sets) }
+    }
+
+    /// Simulates the question's chains, or all events of the overview if it has none.
+    ///
+    /// - Throws: only `Interrupted`.
+    private func simulate(with survey: OverviewSurvey, sets: [String]?) throws -> Results {
         var survey = survey
         survey.findsBreakingPoints = false
         if !question.chains.isEmpty {

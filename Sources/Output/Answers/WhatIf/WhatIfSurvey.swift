@@ -131,10 +131,15 @@ package struct WhatIfSurvey {
         let sideEffects = SideEffects(of: question, today: baseline, overviewSurvey, sets: sets)
         // The baseline is simulated once for all alternatives, and only if one of them is possible.
         let isPossible = alternatives.map { $0.description.obstacle == nil }
-        let today = isPossible.contains(true) ? try baselineSide.simulate(with: overviewSurvey, sets: sets) : nil
-        let simulated: [WhatIfSide.Results?] = try zip(sides, isPossible).map { side, isPossible in
+        let changedSides: [WhatIfSide] = question.hasChange ? zip(sides, isPossible).filter(\.1).map(\.0) : []
+        var pending: ArraySlice<WhatIfSide.Results> = []
+        if isPossible.contains(true) {
+            pending = try baselineSide.simulate(and: changedSides, with: overviewSurvey, sets: sets)[...]
+        }
+        let today: WhatIfSide.Results? = pending.popFirst()
+        let simulated: [WhatIfSide.Results?] = isPossible.map { isPossible in
             guard isPossible else { return nil }
-            return question.hasChange ? try side.simulate(with: overviewSurvey, sets: sets) : today
+            return question.hasChange ? pending.popFirst() : today
         }
         let tradeOffs = today.map { TradeOffs(today: $0, alternatives: simulated.compactMap(\.self)) }
         var comparison = Comparison(reports: ([today] + simulated).compactMap { $0?.report })
