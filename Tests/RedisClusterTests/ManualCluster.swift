@@ -26,6 +26,8 @@ final class ManualCluster {
     var tracesMessages = false
     /// Lines are dropped instead of logged.
     var isMuted = false
+    /// Called at the end of clusterCron, before its effects are carried out.
+    var afterCron: ((Int) -> Void)?
     /// Called around each iteration of a node's loop, and with every effect before it is carried out.
     var beforeStep: ((Int) -> Void)?
     var afterStep: ((Int) -> Void)?
@@ -164,6 +166,7 @@ final class ManualCluster {
     private func handle(_ p: Int, _ input: Input) {
         var effects = Effects()
         nodes[p].handle(input, at: now, rng: &rng[p], bus: &bus, effects: &effects)
+        if case .cron = input { afterCron?(p) }
         for position in effects.indices { perform(effects[position], p) }
     }
 

@@ -46,6 +46,38 @@ struct RandomFaultTests {
         #expect(invariants.violations.isEmpty, "seed \(seed): \(invariants.violations.prefix(3))")
     }
 
+    @Test("no tick leaves a ping, a PFAIL flag or a silent link overdue", arguments: 300..<306 as Range<UInt64>)
+    func overduePeers(_ seed: UInt64) {
+        let cluster = Self.cluster(seed)
+        var overdue: [String] = []
+        var unansweredPings: Int = 0
+        cluster.afterCron = { [unowned cluster] p in
+            let now: Milliseconds = cluster.now
+            let timeout: Milliseconds = cluster.nodes[p].conf.nodeTimeout
+            for (index, peer) in cluster.nodes[p].table.peers.elements.enumerated()
+            where peer.inUse && !peer.flags.has([.myself, .noAddress, .handshake]) {
+                let hasLink: Bool = peer.link != .none
+                guard peer.pingSent != 0 else {
+                    let pongAge: Milliseconds = now - cluster.nodes[p].table.pongReceived(PeerIndex(index))
+                    if hasLink, pongAge > timeout / 2 { overdue.append("\(now): a ping from \(p)") }
+                    continue
+                }
+                let silence: Milliseconds = now - max(peer.pingSent, peer.dataReceived)
+                let linkAge: Milliseconds = now - cluster.nodes[p].table.linksCreated[index]
+                if silence > timeout { unansweredPings += 1 }
+                if silence > timeout, !peer.flags.has(.failing) { overdue.append("\(now): PFAIL on \(p)") }
+                if hasLink, silence > timeout / 2, linkAge > timeout { overdue.append("\(now): a link of \(p)") }
+            }
+        }
+        var script = FaultScript(seed: seed, rate: 0.08)
+        for _ in 0..<300 {
+            script.strike(cluster)
+            cluster.tick()
+        }
+        #expect(unansweredPings > 0, "seed \(seed): no fault lasted for a node timeout")
+        #expect(overdue.isEmpty, "seed \(seed): \(overdue.prefix(3))")
+    }
+
     @Test("caching quiet ticks changes nothing", arguments: 200..<204 as Range<UInt64>)
     func quietTicks(_ seed: UInt64) {
         let remembering = Self.cluster(seed)

@@ -6,7 +6,7 @@
 /// (`lacksLinks`), ticks just reconnect, so a dead peer is cheap to simulate.
 ///
 /// The deadlines are only a cache: anything that could make a tick act earlier calls `wakeCron`, after which a tick
-/// recomputes them all. A test compares runs with and without the cache.
+/// recomputes them all. A test checks that no tick leaves a peer overdue.
 ///
 /// `rules` has the differences from Redis 7.0.15. A `pingSent` of 0 means that no ping is unanswered, and
 /// `flags.has([...])` is true if any of the flags is set.
@@ -272,7 +272,7 @@ extension ClusterNode {
         return flags.has(.failing) ? linkDropTime : min(linkDropTime, silentSince + timeout)
     }
 
-    /// The next `quietUntil`. While a peer is in handshake, every tick checks all peers, because only
+    /// The next `quietUntil`. While a peer is in handshake, every tick is a full one, because only
     /// `reconnectPass` expires a handshake.
     private mutating func nextDeadline(earliest: Milliseconds) -> Milliseconds {
         if earliest == 0 {
