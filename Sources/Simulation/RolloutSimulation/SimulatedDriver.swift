@@ -267,10 +267,8 @@ package final class SimulatedDriver: RolloutDriver {
     private func move(_ slots: [Int], from source: Int, to target: Int, _ method: MigrationMethod) throws(CallFailure) {
         let movedIfInterrupted = method == .keyByKey ? slots.count / 2 : 0
         let movedCount = interruptsNextMove ? movedIfInterrupted : slots.count
-        var seconds =
+        let seconds =
             resharding?.seconds(toMove: movedCount, method, masters: control.slotCounts(seenBy: source).count) ?? 0
-        // An atomic migration runs in the background, so `apply` sees its end only at the next poll.
-        if method != .keyByKey { seconds = (seconds / Self.pollSeconds).rounded(.up) * Self.pollSeconds }
         let servers = [source, target]
         let generations = servers.map { control.server($0)?.generation }
         control.advance(seconds: seconds)
@@ -281,6 +279,9 @@ package final class SimulatedDriver: RolloutDriver {
         }
         control.assignSlots(movedCount, from: source, to: target)
         openSlot = movedCount < slots.count && method == .keyByKey ? (slots[movedCount], servers) : nil
+        guard method != .keyByKey else { return }
+        // An atomic migration runs in the background, so `apply` sees its end only at the next poll.
+        control.advance(seconds: (seconds / Self.pollSeconds).rounded(.up) * Self.pollSeconds - seconds)
     }
 
     /// Passes the two settings that affect the simulation on to the simulated server.
