@@ -24,20 +24,23 @@ package final class Planner: Sendable {
     }
 
     /// The cheapest steps that meet the goal, as far as that is possible without harm.
+    package func plan() throws(Interrupted) -> Plan { try plan(of: choose(), isBrief: false) }
+
+    /// The same plan, and the result of a study that runs as soon as the plan's steps are chosen.
     ///
     /// - Parameters:
     ///   - isBrief: skips the search for the best plan without new workers, which the screen does not show.
-    ///   - onChoice: gets the plan's `fixes` and its `after`, and runs while the rest of the plan is simulated.
-    package func plan(
-        isBrief: Bool = false, onChoice: @escaping @Sendable ([Proposal], Assessment) -> Void = { _, _ in }
-    ) throws(Interrupted) -> Plan {
+    ///   - study: gets the plan's `fixes` and its `after`.
+    package func plan<Result: Sendable>(
+        isBrief: Bool, and study: @escaping @Sendable ([Proposal], Assessment) -> Result
+    ) throws(Interrupted) -> (Plan, Result) {
         let choice = try choose()
         let chosen: Candidate = addingStepsForClients(to: choice.result.candidate)
-        let (plan, _) = today.effort.finishedResults(
+        let (plan, result) = today.effort.finishedResults(
             of: { [self] in try self.plan(of: choice, isBrief: isBrief) },
-            and: { [after = chosen.assessment] in onChoice(chosen.sequence.fixes, after) })
-        guard let plan else { throw Interrupted() }
-        return plan
+            and: { [after = chosen.assessment] in study(chosen.sequence.fixes, after) })
+        guard let plan, let result else { throw Interrupted() }
+        return (plan, result)
     }
 
     private func plan(of choice: Choice, isBrief: Bool) throws(Interrupted) -> Plan {

@@ -68,7 +68,8 @@ final class Terminal: StudyHost {
                 state.bar?.show(runs)
             case .ended:
                 state.depth -= 1
-                if state.depth == 0 { state.erase() }
+                // Other parts of the outer study may still be running.
+                if state.depth == 0 { state.erase() } else { state.bar?.label = "" }
             }
         }
     }

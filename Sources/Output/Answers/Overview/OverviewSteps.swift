@@ -142,12 +142,16 @@ extension OverviewSurvey {
             let reader = options.input.replacing(overrides: overrides).patchReader(
                 of: withEvents.loaded, counts: counts, clients: clients)
             let planner = Planner(today, goal: request.goal, year: outlook, reader: reader)
-            // The rollout restarts every pod, which is one long run in a large cluster. The reader keeps its result.
-            let plan = try planner.plan(isBrief: isBrief) { fixes, after in _ = reader.cost(of: fixes, after: after) }
+            let (plan, restartWaits) = try planner.plan(isBrief: isBrief) { fixes, after -> [ClientWait]?? in
+                guard !fixes.isEmpty else { return .some(nil) }
+                // Both restart every pod, which is one long run in a large cluster. The reader caches the cost.
+                return today.effort.finishedResults(
+                    of: { _ = reader.cost(of: fixes, after: after) },
+                    and: { try ClientForecasts(after, named: clients).waits(in: .rollingRestart)?.clients }
+                ).1
+            }
+            guard let waits = restartWaits else { throw Interrupted() }
             let planReport = PlanReport(plan: plan, today: today, reader: reader, conditions: request.conditions)
-            let waits =
-                plan.steps.isEmpty
-                ? nil : try ClientForecasts(plan.after, named: clients).waits(in: .rollingRestart)?.clients
             return { report in
                 report.restartWaitsAfterPlan = waits
                 report.study.add(plan)
