@@ -43,10 +43,10 @@ struct WorkBudgetTests {
             "diff \(cache)/old.yaml \(cache)/new.yaml --on \(cache)/cluster.yaml --on \(cache)/nodes.txt "
                 + "--patch FOLDER",
             runs: 1217, events: 8_140_000),
-        Budget("60 pods", "Tests/FixedModels/sixty-pods", runs: 319, events: 20_210_000),
+        Budget("60 pods", "Tests/FixedModels/sixty-pods", runs: 297, events: 18_150_000),
         Budget(
             "60 pods with cloud disks", "Tests/FixedModels/sixty-pods Tests/FixedModels/cloud-disks/storage-class.yaml",
-            runs: 320, events: 19_840_000),
+            runs: 288, events: 17_040_000),
         Budget("the capacity of 60 loaded pods", "capacity \(sixtyLoaded) --in 12months", runs: 74, events: 4_210_000),
         Budget("more traffic on 60 loaded pods", "what-if \(sixtyLoaded) traffic=3x", runs: 396, events: 27_280_000),
         Budget("9 pods with a workload", loaded, runs: 1811, events: 17_500_000),
