@@ -65,13 +65,14 @@ package enum AlternativeReader {
         return loaded.measured(on: draft.today.model, movesSlots: draft.movesSlots)
     }
 
-    /// The cluster without the input's options and patch; nil if these change only the workload, or are needed to read
-    /// it.
+    /// The cluster without the input's options and patches; nil if these change only the workload, or are needed to
+    /// read it.
     private static func unchanged(_ input: ModelInput) -> LoadedModel? {
         var plain = input
         plain.overrides = DemandReader.split(input.overrides).demand
         plain.patch = nil
-        guard plain.overrides != input.overrides || input.patch != nil else { return nil }
+        plain.paths.removeAll(where: PatchIndex.folders(among: input.paths).contains)
+        guard plain.overrides != input.overrides || plain.paths != input.paths || input.patch != nil else { return nil }
         return try? ModelReader.read(plain).withDataset
     }
 
