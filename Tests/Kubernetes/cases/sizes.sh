@@ -6,8 +6,9 @@ sed -i '$a\    maxmemory 40mb\n    client-output-buffer-limit replica 99kb 99kb 
 add_workers node1 node2 node3
 deploy node1 node2 node3 node2 node3 node1
 size=(kubectl rehearse capacity -n shop --set demand.keys=1M --set demand.writes=30k --replications 2 --fail-on full -o json)
-check "the workload does not fit" not "${size[@]}" --patch fix
-"${size[@]}" >answer.json || true
+# The patch and the expected sizes come from one call, because each call measures the servers again.
+write_patch() { "${size[@]}" --patch fix >answer.json; }
+check "the workload does not fit" not write_patch
 needed() { answer ".sizes[] | select(.resource == \"$1\") | .needed"; }
 apply_patch 6
 
