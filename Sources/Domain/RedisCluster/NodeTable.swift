@@ -104,8 +104,8 @@ package struct NodeTable: ~Copyable, Sendable {
     /// The positions in `order` among which are all peers whose deadlines have passed. The caller must set their
     /// deadlines again, because `earliestDeadline` then covers only the other peers.
     ///
-    /// Gossip renews pongs without moving their deadlines, so this does it for all peers at once. It reads only the
-    /// gossip states, which take few cache lines, and its loop has no branch that could be mispredicted.
+    /// Gossip renews pongs without moving their deadlines, so this moves them for all peers at once. It takes the
+    /// pong times from the gossip states, which need far fewer cache lines than the peers' entries.
     mutating func findDuePeers(at now: Milliseconds, maxPongAge: Milliseconds) -> Range<Int> {
         guard earliestDeadline < now else { return 0..<0 }
         let firstPingDue: Milliseconds = Milliseconds(peers.firstSecond) * 1000 + maxPongAge

@@ -39,7 +39,7 @@ package protocol ProgressDisplay {
     mutating func clear()
 }
 
-/// The progress of a study. A command may run several, one after another.
+/// The progress of a study. A command may run several, one after another or one inside another.
 package enum StudyUpdate {
     /// Verdicts that need no simulation. They are made only if they are shown.
     case firstVerdicts(lines: () -> [String], isSlow: Bool)
