@@ -119,10 +119,12 @@ package struct NodeTable: ~Copyable, Sendable {
             let pingDue: Milliseconds = isPingNext ? firstPingDue &+ Milliseconds(state.seconds) &* 1000 : 0
             let deadline: Milliseconds = max(deadlines[Int(order[position])], pingDue)
             deadlines[Int(order[position])] = deadline
-            let isDue: Bool = deadline < now
-            earliest = min(earliest, isDue ? .max : deadline)
-            firstDue = min(firstDue, isDue ? position : .max)
-            endOfDue = isDue ? position &+ 1 : endOfDue
+            if _slowPath(deadline < now) {
+                firstDue = min(firstDue, position)
+                endOfDue = position &+ 1
+            } else {
+                earliest = min(earliest, deadline)
+            }
         }
         earliestDeadline = earliest
         return min(firstDue, endOfDue)..<endOfDue
@@ -149,6 +151,12 @@ package struct NodeTable: ~Copyable, Sendable {
         return millisecondsIntoSecond < 1000 ? second + Milliseconds(millisecondsIntoSecond) : second
     }
 
+    /// Whether the peer has ever answered a ping, directly or according to gossip.
+    @inline(__always)
+    func hasAnswered(_ index: PeerIndex) -> Bool {
+        peers.gossipState(index).pointee.seconds != 0 || pongReceived(index) != 0
+    }
+
     /// A pong came from the peer itself.
     @inline(__always)
     package mutating func record(pongOf index: PeerIndex, at time: Milliseconds) {
@@ -170,9 +178,25 @@ package struct NodeTable: ~Copyable, Sendable {
     package mutating func add(
         _ peer: Peer, pongReceived: Milliseconds = 0, _ rng: inout RandomStream
     ) -> PeerIndex {
+        let index = PeerIndex(peers.firstIndex { !$0.inUse } ?? peers.count)
+        put(peer, at: index, pongReceived: pongReceived, &rng)
+        rebuildOrder(newest: index)
+        return index
+    }
+
+    /// Fills an empty table. The result is that of `add` for each entry, but the order is built only once.
+    mutating func load(_ entries: [(peer: Peer, pongReceived: Milliseconds)], _ rng: inout RandomStream) {
+        for (peer, pongReceived) in entries { put(peer, at: PeerIndex(count), pongReceived: pongReceived, &rng) }
+        for index in peers.indices.reversed() { order.append(PeerIndex(index)) }
+        rebuildOrder(newest: noPeer)
+    }
+
+    /// Stores an entry in a hole or at the end. The caller must add it to the order.
+    private mutating func put(
+        _ peer: Peer, at index: PeerIndex, pongReceived: Milliseconds, _ rng: inout RandomStream
+    ) {
         var entry = peer
         entry.hash = UInt16(truncatingIfNeeded: rng.next())
-        let index = PeerIndex(peers.firstIndex { !$0.inUse } ?? peers.count)
         peers.put(entry, at: Int(index), pongReceived: pongReceived)
         if Int(index) == deadlines.count {
             deadlines.append(0)
@@ -186,25 +210,16 @@ package struct NodeTable: ~Copyable, Sendable {
         // _dictExpandIfNeeded: a full table grows to the next power of two above its size.
         if count >= bucketCount { bucketCount *= 2 }
         count += 1
-        rebuildOrder(newest: index)
-        return index
     }
 
     /// Adds many entries at once, as in a long-running cluster. Each entry's last pong time is its `dataReceived`.
     package mutating func add(contentsOf entries: [Peer], linkedAt time: Milliseconds, _ rng: inout RandomStream) {
         for entry in entries {
-            var entry = entry
-            entry.hash = UInt16(truncatingIfNeeded: rng.next())
-            addToIndexes(entry.contact, as: PeerIndex(peers.count))
-            order.append(PeerIndex(peers.count))
-            peers.put(entry, at: peers.count, pongReceived: entry.dataReceived)
-            deadlines.append(0)
-            linksCreated.append(time)
-            shards.append(entry.id)
-            if count >= bucketCount { bucketCount *= 2 }
-            count += 1
+            let index = PeerIndex(peers.count)
+            put(entry, at: index, pongReceived: entry.dataReceived, &rng)
+            linksCreated[Int(index)] = time
+            order.append(index)
         }
-        earliestDeadline = 0
         rebuildOrder(newest: noPeer)
     }
 

@@ -55,7 +55,7 @@ extension ClusterNode {
             contact: peer.contact, flags: peer.flags.intersection(.visible), master: master?.id ?? noNode,
             slots: peer.slots, configEpoch: configEpoch,
             isConnected: index == ClusterNode.myself || peer.link != .none, isAwaitingPong: peer.pingSent != 0,
-            hasAnswered: table.pongReceived(index) != 0)
+            hasAnswered: table.hasAnswered(index))
     }
 
     /// Starts without nodes.conf, as a master with a new ID and no peers. It owns no slots, but if `dataset` is given,
@@ -81,10 +81,11 @@ extension ClusterNode {
         let lines = saved.lines.map { bus.savedLines[$0] }
         guard let ownLine = lines.first(where: { $0.flags.has(.myself) }) else { return }
         // This node must get index 0. Masters and slots are assigned afterwards, once every node has an index.
-        addPeer(ownLine, now, &rng)
-        for line in lines where !line.flags.has(.myself) { addPeer(line, now, &rng) }
+        let ownLineFirst: [NodesConfLine] = [ownLine] + lines.filter { !$0.flags.has(.myself) }
+        table.load(ownLineFirst.map { (peer(of: $0, now), $0.hasAnswered ? now : 0) }, &rng.table)
         for line in lines {
             let index = table.index(of: line.contact.node)
+            if line.flags.has(.fail) { table.note(now, as: \.failed, of: index) }
             if line.master != noNode, table.index(of: line.master) != noPeer {
                 setMaster(of: index, to: table.index(of: line.master))
             }
@@ -104,13 +105,12 @@ extension ClusterNode {
         if table.peers[0].flags != oldFlags { schedule([.save, .updateState]) }
     }
 
-    private mutating func addPeer(_ line: NodesConfLine, _ now: Milliseconds, _ rng: inout NodeRNGs) {
+    private func peer(of line: NodesConfLine, _ now: Milliseconds) -> Peer {
         var peer = Peer(line.contact, flags: line.flags)
         peer.pingSent = line.isAwaitingPong ? now : 0
         let isReplica = line.flags.has(.replica) && line.master != noNode
         peer.configEpoch = isReplica && !rules.loadsReplicasEpochs ? 0 : line.configEpoch
-        let index = table.add(peer, pongReceived: line.hasAnswered ? now : 0, &rng.table)
-        if line.flags.has(.fail) { table.note(now, as: \.failed, of: index) }
+        return peer
     }
 
     /// Resets the node for a new process, keeping only the allocated storage.

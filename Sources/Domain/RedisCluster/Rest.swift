@@ -65,7 +65,7 @@ extension ClusterNode {
                 table.linksCreated[index] = min(now, table.linksCreated[index] + pause)
             } else if peer.pingSent == 0 {
                 table.record(pongOf: PeerIndex(index), at: min(now, table.pongReceived(PeerIndex(index)) + pause))
-                table.peers[index].replicationOffset = offset(peer.id) ?? peer.replicationOffset
+                table.peers.start[index].replicationOffset = offset(peer.id) ?? peer.replicationOffset
             }
             refreshDeadline(PeerIndex(index))
         }

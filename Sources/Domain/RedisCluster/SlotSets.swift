@@ -50,6 +50,8 @@ package struct SlotSets: Sendable {
     private let original: SlotLayout
     /// By set and part: whether the set contains the part.
     private var members: [[Bool]]
+    /// By set: the parts from its first to its last.
+    private var spans: [Range<Int>] = [0..<0]
     /// Never read. It makes the compiler pass this struct by address instead of copying it for each call.
     private let passedByAddress = PassedByAddress()
 
@@ -62,6 +64,9 @@ package struct SlotSets: Sendable {
     package static let empty: SlotSetID = 0
 
     package func contains(_ set: SlotSetID, _ part: Int) -> Bool { members[Int(set)][part] }
+
+    /// A range that includes all parts of a set. It is usually a single part.
+    package func span(of set: SlotSetID) -> Range<Int> { spans[Int(set)] }
 
     /// The sum of `value` over the first and the last slot of each range of a set. Neighbouring parts are one range.
     /// It is used to compute the length of a set's text, such as `0-5460 10923-16383`, without building the text.
@@ -80,7 +85,7 @@ package struct SlotSets: Sendable {
     }
 
     /// The parts of a set, ascending.
-    package func parts(of set: SlotSetID) -> [Int] { members[Int(set)].indices.filter { members[Int(set)][$0] } }
+    package func parts(of set: SlotSetID) -> [Int] { span(of: set).filter { contains(set, $0) } }
 
     package func slotCount(of set: SlotSetID) -> Int {
         parts(of: set).reduce(0) { $0 + layout.parts[$1].count }
@@ -95,7 +100,13 @@ package struct SlotSets: Sendable {
         var changed = members[Int(set)]
         changed[part] = present
         members.append(changed)
+        spans.append(Self.span(of: changed))
         return SlotSetID(members.count - 1)
+    }
+
+    private static func span(of members: [Bool]) -> Range<Int> {
+        guard let first = members.firstIndex(of: true), let last = members.lastIndex(of: true) else { return 0..<0 }
+        return first..<last + 1
     }
 
     /// Whether the set at index `candidate` equals `set` with `part` put in (if `present`) or taken out.
@@ -113,6 +124,7 @@ package struct SlotSets: Sendable {
     /// Removes all sets but the empty one, for the next run.
     package mutating func removeAll() {
         members.removeSubrange(1...)
+        spans.removeSubrange(1...)
         guard layout.parts.count != original.parts.count else { return }
         layout = original
         members[0] = [Bool](repeating: false, count: layout.parts.count)
@@ -122,5 +134,6 @@ package struct SlotSets: Sendable {
     mutating func cut(_ part: Int, first count: Int) {
         layout.cut(part, first: count)
         for set in members.indices { members[set].append(members[set][part]) }
+        spans = members.map(Self.span)
     }
 }

@@ -28,7 +28,9 @@ final class PlacementCache: Sendable {
         return starts.value(for: key) {
             let study = deployment.placementStudy
             let pinned: [Placement]? = key.placement?.map { $0.map(Placement.node) ?? .notCreated }
-            return PlacementStart(study: study, objects: pinned.map(study.settled) ?? key.objects)
+            return PlacementStart(
+                study: study, objects: pinned.map(study.settled) ?? key.objects,
+                decisions: SchedulingDecisions(podCount: study.pods.count))
         }
     }
 
@@ -49,6 +51,7 @@ package struct PlacementStart: Sendable {
     package let study: PlacementStudy
     /// If the deployment has a placement, the claims of its pods are bound.
     package let objects: ClusterObjects
+    package let decisions: SchedulingDecisions
 }
 
 /// How a distribution of placements is found; see `PlacementStudy`.

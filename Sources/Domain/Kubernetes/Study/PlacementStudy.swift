@@ -205,7 +205,9 @@ package struct PlacementStudy: Sendable {
     /// volume that fits, or a provisioned one.
     package func settled(_ assignment: [Placement]) -> ClusterObjects {
         var objects = start
-        let unbound = Set(start.persistentVolumeClaims.lazy.filter { $0.phase != .bound }.map(\.name))
+        // Going by index avoids a copy of each claim.
+        let claims: [PersistentVolumeClaim] = start.persistentVolumeClaims
+        let unbound = Set(claims.indices.compactMap { claims[$0].phase == .bound ? nil : claims[$0].name })
         if unbound.isEmpty { return start }
         for (pod, placement) in zip(pods, assignment) {
             guard let node = placement.node, pod.spec.claimNames.contains(where: unbound.contains) else { continue }

@@ -54,17 +54,17 @@ package enum ConfigGetOutput {
 
     /// Parses the output of `redis-cli --json`: alternating names and values, all of them strings.
     private static func ofJSON(_ file: SourceFile) -> SourceFile? {
-        let parts = file.text.split(separator: "\"", omittingEmptySubsequences: false)
+        let parts = file.text.utf8.split(separator: UInt8(ascii: "\""), omittingEmptySubsequences: false)
         // Every second part is between quotes.
-        let texts = parts.enumerated().filter { $0.offset % 2 == 1 }.map { String($0.element) }
-        guard texts.count >= 2, texts.count % 2 == 0, !file.text.contains("\\\"") else { return nil }
+        let texts = parts.enumerated().filter { $0.offset % 2 == 1 }.map { String(Substring($0.element)) }
+        guard texts.count >= 2, texts.count % 2 == 0 else { return nil }
         var lines: [String] = []
         for pair in stride(from: 0, to: texts.count, by: 2) {
             let name = texts[pair].lowercased()
             if let directive = RedisDirective.named(name) { lines.append(line(directive, name, texts[pair + 1])) }
         }
         // At least three quarters of the pairs must be directives.
-        guard lines.count * 4 >= texts.count / 2 * 3 else { return nil }
+        guard lines.count * 4 >= texts.count / 2 * 3, !file.text.contains("\\\"") else { return nil }
         return SourceFile(path: file.path, text: lines.joined(separator: "\n"))
     }
 

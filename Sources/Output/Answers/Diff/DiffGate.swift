@@ -5,7 +5,7 @@ import Survival
 import Wording
 
 /// `--fail-on`, `--accept` and `--policy` of `diff`.
-package struct DiffGate {
+package struct DiffGate: Sendable {
     /// A condition's outcome, and the evidence for it in words.
     private typealias Judgement = (verdict: OverviewResult.Condition.Outcome, found: String)
 

@@ -251,18 +251,21 @@ package struct WhatIfSurvey {
         _ tradeOffs: TradeOffs
     ) throws(Interrupted) -> DiffResult.Cluster {
         let hasChange = !alternative.description.label.isEmpty
-        var old = tradeOffs.today.diffSide
-        var new = results.diffSide
-        let finished: (LoadFigures??, [DiffResult.Figure]?) = results.report.study.assessment.effort.finishedResults(
-            of: { hasChange ? LoadFigures(results, near: tradeOffs.load) : nil },
-            and: { try tradeOffs.figures(with: results) })
-        guard let load = finished.0, let tradeOffFigures = finished.1 else { throw Interrupted() }
         // An answer about some events of today's cluster shows no limit.
-        if hasChange || alternative.description.events.isEmpty {
-            old = tradeOffs.load.addingLatencyLimit(to: old)
-            new = (load ?? tradeOffs.load).addingLatencyLimit(to: new)
-        }
-        var diff = ClusterDiff(from: old, to: new, gate: gate)
+        let showsLimit: Bool = hasChange || alternative.description.events.isEmpty
+        let finished = results.report.study.assessment.effort.finishedResults(
+            of: { [gate] () -> (load: LoadFigures?, diff: ClusterDiff) in
+                let load: LoadFigures? = hasChange ? LoadFigures(results, near: tradeOffs.load) : nil
+                var old = tradeOffs.today.diffSide
+                var new = results.diffSide
+                if showsLimit {
+                    old = tradeOffs.load.addingLatencyLimit(to: old)
+                    new = (load ?? tradeOffs.load).addingLatencyLimit(to: new)
+                }
+                return (load, ClusterDiff(from: old, to: new, gate: gate))
+            },
+            and: { try tradeOffs.figures(with: results) })
+        guard case (let load, var diff)? = finished.0, let tradeOffFigures = finished.1 else { throw Interrupted() }
         // Only the end states are compared, so it is unknown whether pods restart.
         diff.affectsServers = nil
         diff.unknown += alternative.unknown

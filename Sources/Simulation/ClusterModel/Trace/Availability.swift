@@ -76,12 +76,10 @@ struct Availability {
 
     mutating func beginScan() { for part in scan.indices { scan[part] = (writer: noProcess, readers: .none) } }
 
-    /// Adds a master that answers reads to the scan, for each part that it owns in its node table.
-    mutating func find(master p: Int, acceptsWrites: Bool, _ owners: borrowing FlatArray<PeerIndex>) {
-        for part in scan.indices where owners[part] == ClusterNode.myself {
-            if acceptsWrites { scan[part].writer = p }
-            scan[part].readers = .master
-        }
+    /// Records in the scan that a master owns a part in its node table, and answers its reads.
+    mutating func find(master p: Int, of part: Int, acceptsWrites: Bool) {
+        if acceptsWrites { scan[part].writer = p }
+        scan[part].readers = .master
     }
 
     func lacksReader(_ part: Int) -> Bool { scan[part].readers == .none }
@@ -130,7 +128,10 @@ extension ClusterSimulation {
                 if isWritable { countUnwritten(p) }
             }
             guard nodes[p].isMaster, answersReads(p, at: time), isWithMajority(p, at: time) else { continue }
-            availability.find(master: p, acceptsWrites: isWritable, nodes[p].owners)
+            for part in bus.slots.span(of: nodes[p].table.peers[0].slots)
+            where nodes[p].owners[part] == ClusterNode.myself {
+                availability.find(master: p, of: part, acceptsWrites: isWritable)
+            }
         }
         findReadableReplicas(at: time)
         if recorder.keepsServing {
@@ -144,12 +145,13 @@ extension ClusterSimulation {
 
     /// Adds the replicas to the scan, for the parts without a master that answers reads.
     private func findReadableReplicas(at time: Int64) {
-        guard let firstPart = availability.parts.indices.first(where: { availability.lacksReader($0) }) else { return }
+        guard availability.parts.indices.contains(where: { availability.lacksReader($0) }) else { return }
         for r in 0..<count where answersReads(r, at: time) && !nodes[r].isMaster {
             let master = nodes[r].master
             guard master != noPeer, isWithMajority(r, at: time) else { continue }
-            for part in firstPart..<availability.parts.count where nodes[r].owners[part] == master {
-                if availability.lacksReader(part) { availability.findReplica(of: part) }
+            for part in bus.slots.span(of: nodes[r].table.peers[Int(master)].slots)
+            where availability.lacksReader(part) && nodes[r].owners[part] == master {
+                availability.findReplica(of: part)
             }
         }
     }
