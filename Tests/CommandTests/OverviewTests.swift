@@ -24,6 +24,13 @@ struct OverviewTests {
         #expect(result.output.contains("\nPLAN") && result.output.count(where: \.isNewline) <= 36, "\(result.output)")
     }
 
+    @Test("The overview of a large cluster says that its few runs can miss a slow recovery", arguments: [3, 7])
+    func fewRuns(masters: Int) throws {
+        let result = try Tool.run([Tool.sixProcesses, "--set", "shards=\(masters)"] + Self.few)
+        #expect(result.status == 0, "\(result.errors)")
+        #expect(result.output.contains("With 4 runs per event") == (masters == 7), "\(result.output)")
+    }
+
     @Test(
         "The exit status of a gate follows its conditions",
         arguments: [

@@ -93,6 +93,32 @@ struct CompactStateTests {
         }
     }
 
+    @Test("Loading a table gives the same order as adding each entry", arguments: [1, 4, 5, 60])
+    func loadedOrder(count: Int) {
+        var bus = ClusterBus(layout: .evenly(masters: 3), nodes: count)
+        let peers: [Peer] = (0..<count).map { Peer(bus.contact(NodeID($0), at: Address($0 + 1)), flags: .master) }
+        var added = NodeTable()
+        var rng = RandomStream(key: 1)
+        for peer in peers { added.add(peer, &rng) }
+        var loaded = NodeTable()
+        rng = RandomStream(key: 1)
+        loaded.load(peers.map { (peer: $0, pongReceived: 0) }, &rng)
+        let (order, expected) = (loaded.order.elements, added.order.elements)
+        #expect(order == expected && order.count == count)
+    }
+
+    @Test("A set of slots keeps its parts when one is split, and after the sets are reset")
+    func splitParts() {
+        var sets = SlotSets(layout: .evenly(masters: 4))
+        let second: SlotSetID = sets.single(1)
+        let third: SlotSetID = sets.single(2)
+        sets.cut(1, first: 10)
+        #expect(sets.parts(of: second) == [1, 4] && sets.span(of: second) == 1..<5 && sets.span(of: third) == 2..<3)
+        sets.removeAll()
+        let last: SlotSetID = sets.single(3)
+        #expect(sets.parts(of: last) == [3] && sets.parts(of: SlotSets.empty).isEmpty)
+    }
+
     @Test("A line shared by many nodes.conf files is stored once, and each file restores its own lines")
     func savedLines() {
         var bus = ClusterBus(layout: .evenly(masters: 3), nodes: 6)

@@ -39,7 +39,7 @@ package struct OverviewScreen {
     /// The forecasts, the plan and the next command.
     var laterLines: [StyledLine] {
         let forecastLines = forecasts
-        let closingLines = plan + assumptions + nextSteps
+        let closingLines = plan + assumptions + samplingCaveat + nextSteps
         let hasRoomForBlankLine = eventLines.count + forecastLines.count + closingLines.count < Self.height
         return forecastLines + (hasRoomForBlankLine ? [StyledLine()] : []) + closingLines
     }
@@ -153,6 +153,16 @@ package struct OverviewScreen {
     private var assumptions: [StyledLine] {
         guard let assumed = cluster.assumed, !assumed.isEmpty else { return [] }
         return paragraph("Assumed: \(assumed.map(\.text).joined(separator: "; ")).", .muted)
+    }
+
+    /// A large cluster gets so few runs by default that an event can be OK although its real p99 exceeds the limit.
+    /// With up to 12 servers, the runs are only this few if the user has asked for that.
+    private var samplingCaveat: [StyledLine] {
+        let runs: Int? = cluster.events.filter { $0.status == .ok }.map(\.downtime.count).max()
+        guard cluster.servers > 12, let runs, (1..<24).contains(runs) else { return [] }
+        return paragraph(
+            "With \(Phrase.count(runs, "run")) per event, a rare slow recovery can be missed. "
+                + "To look for one, add --runs 300.", .muted)
     }
 
     /// Whether applying the plan stops writes for at most 2 s. If so, `briefCost` replaces the full description.
