@@ -183,6 +183,12 @@ import Testing
         #expect(try end(.rollingRestart, Models.load("two-nodes-six-pods")) == .done)
     }
 
+    @Test func aPodThatStartsSlowlyIsNotStuck() throws {
+        let slowDisks: SystemModel = try Models.load(
+            "../Tests/FixedModels/gke-sessions/today", "environment.kubernetesTimings.diskMove=8m")
+        #expect(try end(.drain("gke-prod-cache-3f1a9c2e-7kq2"), slowDisks) == .done)
+    }
+
     @Test func underOnDeleteNobodyIsReplaced() throws {
         let model = try changed { $0.changeRoster { $0.changeSets { $0.updateStrategy = .onDelete } } }
         #expect(try end(.rollingRestart, model) == .nothingReplaced)

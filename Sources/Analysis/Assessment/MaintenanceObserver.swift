@@ -12,7 +12,7 @@ package struct MaintenanceObserver: WorldObserver {
     private var latest: [PodView] = []
     /// In ns after the maintenance began; nil until it is done.
     package private(set) var doneAt: Int64?
-    /// When a pod or its server was last seen to change, ns.
+    /// When a pod or its server was last seen to change or to make progress, ns.
     package private(set) var changedAt: Int64 = 0
     /// The time of the latest poll, ns.
     private(set) var lastPoll: Int64 = 0
@@ -70,7 +70,7 @@ package struct MaintenanceObserver: WorldObserver {
             latest[p] = view(of: p)
             changedAt = time
         }
-        if world.isMovingData, !world.isInResyncLoop { changedAt = time }
+        if world.isStartingPod || (world.isMovingData && !world.isInResyncLoop) { changedAt = time }
         if doneAt == nil, isWorkDone(at: time, world) { doneAt = time }
         canStop = time >= earliestEnd && isOver(at: time, world)
         return time + SettlingObserver.interval

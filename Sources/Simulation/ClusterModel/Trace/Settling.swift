@@ -22,6 +22,11 @@ extension ClusterSimulation {
         }
     }
 
+    /// A kubelet is at work on a pod's volumes, image or sandbox, and will finish, however long that takes.
+    package var isStartingPod: Bool {
+        pods?.pods.contains { $0.phase == .starting && now < $0.startsAt && $0.startsAt < Self.never } ?? false
+    }
+
     /// Some container has started within this many ns.
     package func hasRestartedServer(within time: Int64) -> Bool {
         pods?.pods.contains { $0.containerSince > now - time } ?? false
