@@ -185,7 +185,7 @@ import Testing
 
     @Test func aPodThatStartsSlowlyIsNotStuck() throws {
         let slowDisks: SystemModel = try Models.load(
-            "../Tests/FixedModels/gke-sessions/today", "environment.kubernetesTimings.diskMove=8m")
+            "../Tests/FixedModels/gke-sessions/today", "environment.kubernetesTimings.diskMove=8min")
         #expect(try end(.drain("gke-prod-cache-3f1a9c2e-7kq2"), slowDisks) == .done)
     }
 

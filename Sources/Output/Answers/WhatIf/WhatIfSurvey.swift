@@ -245,24 +245,31 @@ package struct WhatIfSurvey {
         cluster.changes.insert(missedTarget, at: 0)
     }
 
+    /// The alternative's figures under load, and how its events and limits differ from today's. Without a change, it
+    /// has no figures of its own.
+    private static func difference(
+        of results: WhatIfSide.Results, _ description: DiffResult.Alternative, from tradeOffs: TradeOffs, gate: DiffGate
+    ) -> (load: LoadFigures?, diff: ClusterDiff) {
+        let hasChange: Bool = !description.label.isEmpty
+        let load: LoadFigures? = hasChange ? LoadFigures(results, near: tradeOffs.load) : nil
+        var old = tradeOffs.today.diffSide
+        var new = results.diffSide
+        // An answer about some events of today's cluster shows no limit.
+        if hasChange || description.events.isEmpty {
+            old = tradeOffs.load.addingLatencyLimit(to: old)
+            new = (load ?? tradeOffs.load).addingLatencyLimit(to: new)
+        }
+        return (load, ClusterDiff(from: old, to: new, gate: gate))
+    }
+
     /// Compares the simulated `results` of an alternative with today's, which are in `tradeOffs.today`.
     private func compare(
         _ alternative: AlternativeCluster, sides: (old: WhatIfSide, new: WhatIfSide), _ results: WhatIfSide.Results,
         _ tradeOffs: TradeOffs
     ) throws(Interrupted) -> DiffResult.Cluster {
-        let hasChange = !alternative.description.label.isEmpty
-        // An answer about some events of today's cluster shows no limit.
-        let showsLimit: Bool = hasChange || alternative.description.events.isEmpty
         let finished = results.report.study.assessment.effort.finishedResults(
-            of: { [gate] () -> (load: LoadFigures?, diff: ClusterDiff) in
-                let load: LoadFigures? = hasChange ? LoadFigures(results, near: tradeOffs.load) : nil
-                var old = tradeOffs.today.diffSide
-                var new = results.diffSide
-                if showsLimit {
-                    old = tradeOffs.load.addingLatencyLimit(to: old)
-                    new = (load ?? tradeOffs.load).addingLatencyLimit(to: new)
-                }
-                return (load, ClusterDiff(from: old, to: new, gate: gate))
+            of: { [gate, description = alternative.description] in
+                Self.difference(of: results, description, from: tradeOffs, gate: gate)
             },
             and: { try tradeOffs.figures(with: results) })
         guard case (let load, var diff)? = finished.0, let tradeOffFigures = finished.1 else { throw Interrupted() }
