@@ -24,11 +24,11 @@ struct OverviewTests {
         #expect(result.output.contains("\nPLAN") && result.output.count(where: \.isNewline) <= 36, "\(result.output)")
     }
 
-    @Test("The overview of a large cluster says that its few runs can miss a slow recovery", arguments: [3, 7])
+    @Test("The overview of a large cluster says that its few runs can miss a slow recovery", arguments: [3, 13])
     func fewRuns(masters: Int) throws {
-        let result = try Tool.run([Tool.sixProcesses, "--set", "shards=\(masters)"] + Self.few)
+        let result = try Tool.run([Tool.sixProcesses, "--set", "shards=\(masters)", "--quiet"])
         #expect(result.status == 0, "\(result.errors)")
-        #expect(result.output.contains("With 4 runs per event") == (masters == 7), "\(result.output)")
+        #expect(result.output.contains("With as few as") == (masters == 13), "\(result.output)")
     }
 
     @Test(

@@ -155,14 +155,14 @@ package struct OverviewScreen {
         return paragraph("Assumed: \(assumed.map(\.text).joined(separator: "; ")).", .muted)
     }
 
-    /// A large cluster gets so few runs by default that an event can be OK although its real p99 exceeds the limit.
-    /// With up to 12 servers, the runs are only this few if the user has asked for that.
+    /// With more than 24 servers, the default runs are so few that an event can be OK although its real p99 exceeds the
+    /// limit; see `SampleSize`.
     private var samplingCaveat: [StyledLine] {
-        let runs: Int? = cluster.events.filter { $0.status == .ok }.map(\.downtime.count).max()
-        guard cluster.servers > 12, let runs, (1..<24).contains(runs) else { return [] }
+        let fewestRuns: Int? = cluster.events.filter { $0.status == .ok }.map(\.downtime.count).filter { $0 > 0 }.min()
+        guard cluster.servers > 24, let fewestRuns, fewestRuns < 100 else { return [] }
         return paragraph(
-            "With \(Phrase.count(runs, "run")) per event, a rare slow recovery can be missed. "
-                + "To look for one, add --runs 300.", .muted)
+            "With as few as \(Phrase.count(fewestRuns, "run")) per event, a rare slow recovery can be missed. "
+                + "To check an event, pass its ID and a higher --runs to rehearse what-if.", .muted)
     }
 
     /// Whether applying the plan stops writes for at most 2 s. If so, `briefCost` replaces the full description.

@@ -22,7 +22,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// A kubelet is at work on a pod's volumes, image or sandbox, and will finish, however long that takes.
+    /// A kubelet is at work on a pod's volumes, image or sandbox. That may take long, but it ends, or fails.
     package var isStartingPod: Bool {
         pods?.pods.contains { $0.phase == .starting && now < $0.startsAt && $0.startsAt < Self.never } ?? false
     }
