@@ -154,6 +154,7 @@ package struct NodeTable: ~Copyable, Sendable {
     /// Whether the peer has ever answered a ping, directly or according to gossip.
     @inline(__always)
     func hasAnswered(_ index: PeerIndex) -> Bool {
+        // The first test is quicker, and decides for every peer with a recent pong.
         peers.gossipState(index).pointee.seconds != 0 || pongReceived(index) != 0
     }
 
@@ -187,6 +188,7 @@ package struct NodeTable: ~Copyable, Sendable {
     /// Fills an empty table. The result is that of `add` for each entry, but the order is built only once.
     mutating func load(_ entries: [(peer: Peer, pongReceived: Milliseconds)], _ rng: inout RandomStream) {
         for (peer, pongReceived) in entries { put(peer, at: PeerIndex(count), pongReceived: pongReceived, &rng) }
+        // The newest entry comes first in its chain.
         for index in peers.indices.reversed() { order.append(PeerIndex(index)) }
         rebuildOrder(newest: noPeer)
     }

@@ -20,6 +20,7 @@ package final class SchedulingDecisions: Sendable {
     /// Bounds the time of a lookup if the same question comes with many different objects, such as volumes.
     private static let answersPerQuestion: Int = 4
 
+    /// Keeps 1,024 questions for up to 128 pods. A question lists every pod, so a larger cluster gets fewer.
     init(podCount: Int) { capacity = max(64, 131_072 / max(podCount, 128)) }
 
     /// The nodes with the highest score; empty if the pod fits on none.
