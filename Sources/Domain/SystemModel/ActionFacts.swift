@@ -75,6 +75,10 @@ package struct ActionFacts: Sendable, Equatable {
             case .freeze(let target, let duration):
                 Self(.serverFault, "a frozen server", target, for: duration).causing(.silent)
             case .fillDisk(let target, let duration): Self(.serverFault, "a full disk", target, for: duration)
+            case .stallDisk(let target, let duration): Self(.storageFault, "a stalled disk", target, for: duration)
+            case .crashLoop(let target): Self(.serverFault, "a crash loop", target)
+            case .lagReplicas(let target, _, let duration):
+                Self(.networkFault, "replication lag", target, for: duration)
             case .loseVolume(let target, let duration):
                 Self(.serverFault, "the loss of a server's files", target, for: duration)
             case .crashNode(let target, let duration):

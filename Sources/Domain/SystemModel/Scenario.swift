@@ -59,6 +59,12 @@ package enum Action: Sendable, Equatable {
     case freeze(Target, duration: Int64?)
     /// The volume under a server's files is full, for `duration` ns; nil means permanently.
     case fillDisk(Target, duration: Int64?)
+    /// The disks under the servers' files complete no request, for `duration` ns.
+    case stallDisk(Target, duration: Int64?)
+    /// SIGKILL, after which the server exits at each start, as with a broken image or configuration.
+    case crashLoop(Target)
+    /// The targets that are replicas are `by` ns behind their masters from now on. The cluster bus is not affected.
+    case lagReplicas(Target, by: Int64, duration: Int64?)
     /// Power loss of a host or worker; a nil duration means permanently.
     case crashNode(Target, duration: Int64?)
     /// All packets to and from the host or worker are dropped; no connection is reset. Clients are on the other side.

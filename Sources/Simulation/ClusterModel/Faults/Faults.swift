@@ -161,6 +161,7 @@ extension ClusterSimulation {
                     if pods == nil { restartLater(p, restart ?? 0, newAddress: false) }
                 }
             }
+        case .stallDisk, .crashLoop, .lagReplicas: break
         case .cutNode, .dropPackets: dropPackets(action, of: targets, step: step)
         case .partition(_, let duration): partition(groups, duration)
         case .link(_, _, let delay, let duration):

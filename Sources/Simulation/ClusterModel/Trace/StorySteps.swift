@@ -34,6 +34,10 @@ extension ClusterSimulation {
             "\(targetNames) terminated (SIGTERM)" + restartClause(restartDelay, newAddress: newAddress)
         case .freeze(_, let duration): "\(targetNames) stopped (SIGSTOP)" + durationClause(duration)
         case .fillDisk(_, let duration): "no space left on the volume of \(targetNames)" + durationClause(duration)
+        case .stallDisk(_, let duration): "the disk stalls for \(targetNames)" + durationClause(duration)
+        case .crashLoop: "\(targetNames) crashes, and fails at each start from now on"
+        case .lagReplicas(_, let lag, let duration):
+            "the replicas among \(targetNames) are \(durationText(lag)) behind" + durationClause(duration)
         case .crashNode(let target, let duration):
             (losesPower(target, step) ?? "\(location(target)) loses power, with \(targetNames) on it")
                 + durationClause(duration)
