@@ -77,7 +77,7 @@ extension Action {
         case .dropPackets(_, let drop, _) where !drop.isGrey: isZonal ? .loseZone : .loseWorker
         case .deletePod(.all, _): .restartAll
         case .deletePod, .terminate: .deletePod
-        case .kill: .crash
+        case .kill, .crashLoop: .crash
         case .outOfMemory: .outOfMemory
         case .freeze: .freeze
         case .rollingRestart: .rollingRestart

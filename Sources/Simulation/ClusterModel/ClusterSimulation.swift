@@ -97,6 +97,7 @@ package final class ClusterSimulation {
     var lastHistory: UInt32 = 0
     /// By replica: its connection, while a network fault drops some of its packets.
     var lossyStreams: [Int: LossyStream] = [:]
+    var laggingStreams: [LaggingStream] = []
 
     // Trace
     var availability = Availability()

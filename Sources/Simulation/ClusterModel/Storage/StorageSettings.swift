@@ -27,6 +27,8 @@ package struct StorageSettings: Sendable {
     package var countsFromLastFsync: Bool = false
     /// The measured mean time of an fsync of the AOF, ns. It replaces the latencies of the storage.
     package var measuredSync: Double?
+    /// The scenario stalls a disk, so that its fsyncs must be simulated.
+    var mayStall: Bool = false
     /// By server.
     package var loads: [Load] = []
 
