@@ -63,10 +63,7 @@ enum FindingList {
     }
 
     static func ofVolumes(_ volumes: ClusterVolumes) -> [[Finding]] {
-        [
-            volumes.oneFileForAll, volumes.claimOfSeveralPods, volumes.claimWithoutVolume, volumes.tiedToOneWorker,
-            volumes.oneServerForAll,
-        ]
+        [volumes.claimOfSeveralPods, volumes.claimWithoutVolume, volumes.tiedToOneWorker, volumes.oneServerForAll]
     }
 
     static func ofServers(_ set: ServerSet) -> [[Finding]] {

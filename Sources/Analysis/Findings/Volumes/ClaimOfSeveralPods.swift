@@ -4,7 +4,7 @@ import SystemModel
 
 extension ClusterVolumes {
     /// Pods of any owner that use the same claim. A claim that only the sets' own templates name is left to
-    /// `oneFileForAll`.
+    /// `SharedDirectories`.
     var claimOfSeveralPods: [Finding] {
         let templateClaims = sets.flatMap(\.template.spec.claimNames)
         let pods = objects.pods.filter { !$0.isFinished }

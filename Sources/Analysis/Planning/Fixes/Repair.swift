@@ -1,3 +1,4 @@
+import Kubernetes
 import Runbook
 import SystemModel
 
@@ -15,7 +16,10 @@ struct Repair {
                 repaired.servers[replica].health.value = .ready
             }
         }
-        let step = Step.manual("change the manifests by hand, and apply them", details: defect.lines)
+        // Pods that have their own claims share a directory only through their PersistentVolumes.
+        let hasClaims: Bool = model.kubernetes?.roster.sets.allSatisfy { !$0.volumeClaimTemplates.isEmpty } ?? false
+        let lines: [String] = defect == .oneDirectory && hasClaims ? [] : defect.lines
+        let step = Step.manual("change the manifests by hand, and apply them", details: lines)
         proposal = Proposal(
             kind: .connection,
             title: defect.remedy ?? "Fix the configuration: \(model.evidence.remedy ?? defect.rawValue)",
@@ -29,11 +33,11 @@ extension Defect {
         switch self {
         case .daemon: "Keep the server in the foreground"
         case .oneAddress, .unreachableAddress: "Make each server announce its own pod IP"
-        case .oneDirectory: "Give each pod its own PersistentVolumeClaim"
         case .loopback: "Bind the servers to an address that other pods can reach"
         case .protectedMode: "Turn off protected mode, or set a password"
         // These have several causes, and their finding names the remedy.
-        case .noStart, .noCreation, .refusedReplicas, .refusedConfiguration, .closedPort, .failingProbe, .neverReady:
+        case .noStart, .noCreation, .refusedReplicas, .refusedConfiguration, .closedPort, .failingProbe, .neverReady,
+            .oneDirectory:
             nil
         }
     }

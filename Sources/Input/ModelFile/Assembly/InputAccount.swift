@@ -58,9 +58,7 @@ struct InputAccount {
                 at: location, affecting: defect == .refusedReplicas ? .restarts : .everything)
         }
         // The model has only one defect: the first in the order of the cases.
-        model.defect = Defect.allCases.first { defect in
-            model.defect == defect || confirmed.contains { $0.defect == defect }
-        }
+        model.defect = Defect.allCases.first { defect in confirmed.contains { $0.defect == defect } }
         model.evidence.remedy = confirmed.first { $0.defect == model.defect }?.advice
     }
 

@@ -30,7 +30,7 @@ struct ProcessModelReader {
         var reader = ProcessModelReader(input)
         guard let draft = reader.draft() else { return nil }
         let facts = ServerFactsReader(draft)
-        let confNotes = reader.configurationNotes(isReplicated: draft.model.shape.isReplicated)
+        let confNotes = reader.configurationNotes(of: draft.model.shape)
         let account = InputAccount(facts, adding: confNotes)
         let arranged = ArrangedModel(account, input, at: reader.listing?.location ?? reader.file.location)
         return LoadedModel(arranged, directory: input.directory, conf: draft.conf)
@@ -265,13 +265,21 @@ struct ProcessModelReader {
     }
 
     /// Notes on the directives that are not simulated, and on settings that keep the servers from connecting.
-    private func configurationNotes(isReplicated: Bool) -> Notes {
+    private func configurationNotes(of shape: ClusterShape) -> Notes {
         // CONFIG GET shows neither ACL users nor renamed commands.
         let isComplete = directory.redisConf?.isConfigGet == false && !conf.hasUnreadDirectives
+        // If all servers are listed with the port that they listen on, nothing translates ports.
+        let isDirect: Bool = listing?.members.allSatisfy { Int($0.address.port) == conf.conf.port } ?? false
         let links = ServerLinks(
-            access: ServerAccess(conf), object: "redis.conf", location: file.location, isComplete: isComplete)
+            access: ServerAccess(conf), object: "redis.conf", location: file.location, isComplete: isComplete,
+            isDirect: isDirect)
         var notes = DirectiveAccount(conf: conf, object: links.object).notes
-        notes += links.notes(replicating: isReplicated ? [links.access] : [])
+        notes += links.notes(replicating: shape.isReplicated ? [links.access] : [])
+        if directory.compose?.statesReplicas == true, !file.isResized,
+            let finding = Finding(creating: shape, with: file.engine, by: "cluster")
+        {
+            notes.findings.append(finding)
+        }
         return notes
     }
 

@@ -37,8 +37,7 @@ extension AccountedPods {
             name: name, engine: file.engine, conf: conf.conf, shape: shape, deployment: .kubernetes(deployment),
             environment: completedEnvironment(),
             initialState: fileAsWritten.initialState(
-                shape, nodes: deployment.objects.nodes.map(\.name), observed: observed),
-            defect: defect)
+                shape, nodes: deployment.objects.nodes.map(\.name), observed: observed))
         model.evidence.roles = cluster.roles
         model.evidence.hasStaleAddresses = hasStaleAddresses
         model.evidence.placement = fileAsWritten.placement.isEmpty ? .manifest : .file

@@ -17,7 +17,6 @@ import SystemModel
 /// `pods`, `manifests`, `file` and `conf` come from `ClusterStage`. `pods` has one entry for each StatefulSet.
 struct AccountedPods: ClusterStage {
     let cluster: ShapedCluster
-    let defect: Defect?
     let servers: ServerRecords
     let structure: ServerFactsReader.Structure
     private(set) var deployment: KubernetesDeployment
@@ -27,7 +26,6 @@ struct AccountedPods: ClusterStage {
 
     init(_ placed: PlacedPods) {
         cluster = placed.cluster
-        defect = placed.defect
         servers = placed.servers
         structure = placed.structure
         deployment = placed.deployment
@@ -40,8 +38,36 @@ struct AccountedPods: ClusterStage {
         deployment.clientEndpoint = clientEndpoint
         readSurroundingObjects()
         notes.findings += deployment.sharedAddresses
-        notes.findings += SharedDirectories(deployment: deployment, conf: conf.conf).findings
+        readSharedDirectories()
+        checkMasterCount()
         readUpdateStrategies()
+    }
+
+    private mutating func readSharedDirectories() {
+        let findings: [Finding] = SharedDirectories(deployment: deployment, conf: conf.conf).findings
+        notes.findings += findings
+        // The simulator gives each server its own files, so it would not show the damage.
+        for finding in findings where finding.defect == nil && finding.rule != .sharedHostPath {
+            notes.doubt(
+                "shared-directory", finding.headline, of: finding.object, at: location(of: pods[0].set),
+                affecting: .restarts)
+        }
+    }
+
+    /// Reports a command that can't create the cluster, unless the input shows that the cluster exists.
+    private mutating func checkMasterCount() {
+        guard let creation = cluster.creation, !creation.isUnused, cluster.roles.source == .assumed,
+            directory.listing == nil, !directory.context.ignoresServers
+        else { return }
+        let object: String = creation.owner ?? pods[0].set.reference
+        guard creation.asksForTooFewMasters(among: cluster.shape.nodes),
+            let finding = Finding(creating: cluster.shape, with: file.engine, by: object)
+        else { return }
+        guard deployment.objects.pods.contains(where: deployment.roster.owns) else {
+            return notes.findings.append(finding)
+        }
+        // Somebody may have joined running pods by hand.
+        notes.doubt(object, "\(object) asks redis-cli for fewer than 3 masters", of: object, at: creation.location)
     }
 
     /// Reads how the pods are replaced when their template changes.

@@ -11,7 +11,6 @@ import SystemModel
 /// The deployment with each pod's worker, and the health that the Pod objects and CLUSTER NODES show.
 struct PlacedPods: ClusterStage {
     let cluster: ShapedCluster
-    let defect: Defect?
     private(set) var deployment: KubernetesDeployment
     private(set) var servers = ServerRecords()
     private(set) var structure = ServerFactsReader.Structure()
@@ -24,7 +23,6 @@ struct PlacedPods: ClusterStage {
 
     init(_ unplaced: UnplacedPods) {
         cluster = unplaced.cluster
-        defect = unplaced.defect
         deployment = unplaced.deployment
         notes = unplaced.notes
         structure.podAddresses = cluster.podAddresses

@@ -13,8 +13,6 @@ import SystemModel
 struct UnplacedPods: ClusterStage {
     let cluster: ShapedCluster
     private(set) var deployment: KubernetesDeployment
-    /// Set if several servers share a data directory. `SharedDirectories` reports the finding later.
-    let defect: Defect?
     let notes: Notes
 
     init(_ completed: CompletedObjects) {
@@ -22,7 +20,6 @@ struct UnplacedPods: ClusterStage {
         let pods: [PodConfigurationReader] = completed.pods
         let roster: PodRoster = cluster.roster
         let data: [DataVolume] = zip(roster.sets, pods).map { DataVolume(of: $0, completed.objects, $1.conf.conf) }
-        defect = DataVolume.shared(by: Array(zip(roster.sets, data))).isEmpty ? nil : .oneDirectory
         let ports = pods.map(\.announcedPort)
         var notes: Notes = completed.notes
         deployment = KubernetesDeployment(

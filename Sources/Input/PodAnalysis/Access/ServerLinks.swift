@@ -106,12 +106,32 @@ package struct ServerLinks {
         return checkAnnouncedPort("cluster-announce-bus-port", of: port)
     }
 
+    private var announcedBusPort: Int? { announcedPort(["cluster-announce-bus-port"], default: access.busPort) }
+
+    private var announcedClientPort: Int? {
+        announcedPort(["cluster-announce-tls-port", "cluster-announce-port"], default: access.clusterClientPort)
+    }
+
+    /// The value of the first of these directives that is set; nil if only the pod knows it.
+    private func announcedPort(_ names: [String], default port: Int?) -> Int? {
+        guard let line = names.compactMap({ settings[$0] }).first(where: { $0.value != "0" }) else { return port }
+        return Int(line.value)
+    }
+
     /// Checks that the directive `name`, if it is set, announces the port that the server listens on.
     private func checkAnnouncedPort(_ name: String, of port: Int) -> AccessResult {
-        guard isDirect, let line = settings[name], line.value != "0", line.value != "\(port)" else { return .works }
+        guard let line = settings[name], line.value != "0", line.value != "\(port)" else { return .works }
+        // No port mapping can lead one port to both the clients' listener and the bus.
+        let otherPort: Int? = name == "cluster-announce-bus-port" ? announcedClientPort : announcedBusPort
+        if let otherPort, line.value == "\(otherPort)" {
+            return .fails(
+                "with \(name) \(otherPort), the servers announce one port for both clients and the cluster bus",
+                advice: "write \(name) \(port), or delete it")
+        }
+        guard isDirect else { return .works }
         guard line.isKnown else { return .unknown("only the pod knows the value of \(name)") }
         return .fails(
-            "\(name) is \(YAMLNode.shortened(line.value)), but at their pods' addresses the servers listen on \(port)",
+            "\(name) is \(YAMLNode.shortened(line.value)), but at their own addresses the servers listen on \(port)",
             advice: "delete \(name)")
     }
 

@@ -1,5 +1,9 @@
 import ContainerScripts
+package import InputFields
+import Manifests
+import RedisCluster
 package import SavedText
+package import SystemModel
 
 /// The commands in the manifests that join the servers into a cluster.
 package struct ClusterCreation {
@@ -31,6 +35,19 @@ package struct ClusterCreation {
 
     private static let replicaCountVariables = ["REDIS_CLUSTER_REPLICAS", "VALKEY_CLUSTER_REPLICAS"]
     private static let scriptKeywords = ["--cluster", "redis-trib", "replicate", "REPLICATE"] + replicaCountVariables
+
+    /// The object that runs the first script, such as `job/create`.
+    package var owner: String? { scripts.first?.owner?.key.reference }
+
+    /// Whether every `--cluster create` has too few servers for three masters. Unknown hosts count as all pods.
+    package func asksForTooFewMasters(among pods: Int) -> Bool {
+        let masterCounts: [Int] = steps.compactMap { step in
+            guard case .create(let hosts, let replicas) = step else { return nil }
+            let areKnown: Bool = !hosts.isEmpty && hosts.allSatisfy(ShellText.isKnown)
+            return (areKnown ? hosts.count : pods) / (min(max(0, replicas), pods) + 1)
+        }
+        return !masterCounts.isEmpty && masterCounts.allSatisfy { $0 < 3 }
+    }
 
     /// Looks in the scripts that run; if none creates a cluster, in scripts that could be run by hand.
     package static func find(in documents: [YAMLNode]) -> ClusterCreation? {
@@ -128,5 +145,19 @@ package struct ClusterCreation {
         self.steps = steps
         self.location = location
         self.source = source
+    }
+}
+
+extension Finding {
+    /// The failure of `--cluster create` with fewer than three masters; nil if it has enough. Valkey is exempt, because
+    /// a recent valkey-cli only asks for a confirmation.
+    package init?(creating shape: ClusterShape, with engine: Engine, by object: String) {
+        guard shape.masters < 3, engine.version.product == .redis else { return nil }
+        self.init(
+            .failedCreation, .problem, object,
+            "it can't create the cluster: redis-cli needs at least 3 masters, and gets \(shape.masters)",
+            advice: "run at least \(3 * (1 + shape.replicasPerMaster)) servers, because redis-cli --cluster create "
+                + "needs 3 masters",
+            causing: .noCreation)
     }
 }

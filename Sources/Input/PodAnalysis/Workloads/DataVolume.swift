@@ -101,7 +101,7 @@ package struct DataVolume {
     }
 
     /// The claims on which several pods share one nodes.conf, with those pods' StatefulSets.
-    package static func shared(
+    static func shared(
         by all: [(set: StatefulSet, data: DataVolume)]
     ) -> [(claim: String, sets: [StatefulSet], pods: Int)] {
         var volumes: [(location: (claim: String, path: String), sets: [StatefulSet])] = []

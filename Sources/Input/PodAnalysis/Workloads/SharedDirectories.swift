@@ -1,11 +1,13 @@
+import ContainerScripts
 package import InputFields
 import Kubernetes
 import Manifests
 package import RedisCluster
+import SavedText
 package import SystemModel
 
-/// Finds servers that would use the same files: nodes.conf in a hostPath directory of their worker, or the AOF and
-/// snapshots on a shared claim.
+/// Finds servers that would use the same files: nodes.conf on one claim, in one NFS directory or in a hostPath
+/// directory of their worker, or the AOF and snapshots on a shared claim.
 package struct SharedDirectories {
     package let deployment: KubernetesDeployment
     package let conf: RedisConf
@@ -17,7 +19,52 @@ package struct SharedDirectories {
 
     package var findings: [Finding] {
         let data = deployment.roster.sets.map { (set: $0, data: DataVolume(of: $0, in: deployment, conf)) }
-        return sharedHostPaths(data) + sharedDatasets(data)
+        return sharedClaims(data) + sharedExports(data) + sharedHostPaths(data) + sharedDatasets(data)
+    }
+
+    /// The templates name a single claim, so every pod mounts the same directory.
+    private func sharedClaims(_ all: [(set: StatefulSet, data: DataVolume)]) -> [Finding] {
+        DataVolume.shared(by: all).map { claim, sets, pods in
+            let kind: String = claim.hasPrefix("volume") ? "volume" : "claim"
+            return Finding(
+                .oneFileForAll, .problem, claim,
+                "all \(pods) pods of \(sets.names) keep nodes.conf and the AOF on this one \(kind): the first locks "
+                    + "nodes.conf, and the others exit",
+                advice: "give each pod its own claim with volumeClaimTemplates, in place of \(claim)",
+                causing: .oneDirectory)
+        }
+    }
+
+    /// Each pod has its own claim, but several PersistentVolumes name the same NFS directory. Volumes of CSI drivers
+    /// are left out, because a driver may add a subdirectory.
+    private func sharedExports(_ all: [(set: StatefulSet, data: DataVolume)]) -> [Finding] {
+        // The key is the NFS directory, followed by the place of nodes.conf in it.
+        var volumesByFile: [[String]: Set<String>] = [:]
+        var pods: Int = 0
+        for (set, data) in all where data.isNFS {
+            let mount: VolumeMount? = RedisSetFinder.container(of: set)?.mounts.first { $0.volume == data.volume }
+            let file: String = "\(mount?.subPath ?? ""):\(data.identityPath)"
+            let volumes = VolumeLookup(set: set, objects: deployment.objects).persistentVolumes(data.volume)
+            guard ShellText.isKnown(file), !volumes.isEmpty, volumes.allSatisfy({ $0.driver == "nfs" }) else { continue }
+            pods += data.template == nil ? 1 : set.replicas
+            for volume in volumes {
+                guard let export = volume.nfs else { continue }
+                let directory: String = "\(export.server):\(PathText.joined("/", export.path))"
+                volumesByFile[[directory, file], default: []].insert(volume.name)
+            }
+        }
+        // With spare volumes, the claims may happen to get different directories.
+        let isCertain: Bool = volumesByFile.count < pods
+        let shared = volumesByFile.filter { $0.value.count > 1 }.sorted { $0.key.lexicographicallyPrecedes($1.key) }
+        return shared.map { file, names in
+            let directory: String = PrintableText.line(of: file[0])
+            return Finding(
+                .oneFileForAll, isCertain ? .problem : .warning, "persistentvolume/\(names.min() ?? "")",
+                "\(names.count) PersistentVolumes name the NFS directory \(directory): the first server there locks "
+                    + "nodes.conf, and the others exit",
+                advice: "give each PersistentVolume its own nfs.path, in place of \(directory)",
+                causing: isCertain ? .oneDirectory : nil)
+        }
     }
 
     /// All pods on a worker share a hostPath directory.
@@ -36,7 +83,7 @@ package struct SharedDirectories {
                 .sharedHostPath, isCertain ? .problem : .warning, sets.reference,
                 "its pods keep nodes.conf in the same directory on their worker (hostPath): if two share a worker, the "
                     + "second exits because the first has locked the file",
-                advice: "separate them with required podAntiAffinity, or give each its own PersistentVolumeClaim",
+                advice: "separate the pods with required podAntiAffinity, or give each its own PersistentVolumeClaim",
                 causing: isCertain ? .oneDirectory : nil)
         }
     }
