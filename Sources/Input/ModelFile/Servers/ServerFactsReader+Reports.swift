@@ -36,6 +36,13 @@ extension ServerFactsReader {
             }
         }
         match(unnamed, into: &matched)
+        if let report = reports.first(where: { !$0.isDocument && $0.info["cluster_state"] == "fail" }),
+            model.servers.down.isEmpty, model.initialState.unownedSlots == 0
+        {
+            doubt(
+                Array(servers), "CLUSTER INFO shows cluster_state:fail, but the input shows no failed server",
+                at: report.location, instead: Self.recaptureAdvice)
+        }
         for (server, serverReports) in matched.sorted(by: { $0.key < $1.key }) {
             for report in serverReports {
                 // `readState` needs the server's own directives to decide whether it refuses writes.

@@ -19,7 +19,7 @@ struct CreatedCluster {
     let order: [PodRoster.Seat]
     let shape: ClusterShape
 
-    /// Nil if the commands are about other servers.
+    /// Nil if the commands are about other servers, or don't show the roles.
     init?(_ creation: ClusterCreation, _ names: PodNames) {
         var members = Members()
         // If several clusters are created, use the one that names the pods.
@@ -60,7 +60,10 @@ struct CreatedCluster {
                 members.attach(replica, to: master)
             }
         }
-        guard !members.isEmpty else { return nil }
+        // CLUSTER REPLICATE alone shows no roles if its pods are known only at run time.
+        let hasUnderstoodStep: Bool = !creations.isEmpty || !isSingleCommand
+        let replicates: Bool = creation.steps.contains { if case .replicate = $0 { true } else { false } }
+        guard !members.isEmpty, hasUnderstoodStep || !replicates else { return nil }
         unmatched = names.seats.filter { members[$0] == nil }
         for seat in unmatched { members.add(seat, following: members.masterWithFewestReplicas(from: nil)) }
         (order, shape) = members.result

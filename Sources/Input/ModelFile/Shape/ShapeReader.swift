@@ -162,7 +162,9 @@ struct ShapeReader {
             arbitraryMatch == nil
                 ? "it also has a different number of servers, so the roles and the number of replicas are unknown"
                 : "its masters, replicas and flags are used, but servers can't be matched to pods",
-            instead: "save the dump and CLUSTER NODES at the same time, and include pods in kubectl get")
+            instead: pods.isEmpty
+                ? "also pass the output of kubectl get pods -o wide, which has the pods' addresses"
+                : "save the dump and CLUSTER NODES at the same time, and include pods in kubectl get")
     }
 
     private mutating func adopt(_ matched: ListedPods) {

@@ -41,6 +41,7 @@ struct ChosenFiles {
         found.usePodTable(for: &listing, &notes, log)
         manifests = found.manifests.inKustomizedNamespaces(log)
         manifests += found.podsOfTable(among: manifests, &notes)
+        manifests += found.workersOfTable(among: manifests, &notes)
     }
 
     /// Uses the services of a compose file if nothing else describes the servers.

@@ -22,7 +22,7 @@ struct ComposeService {
     /// - Parameter path: the path of the compose file, whose document is `root`.
     init(_ entry: YAMLNode.Entry, in root: YAMLNode, at path: String) {
         func words(_ node: YAMLNode?) -> [String] {
-            node?.elements?.compactMap(\.text) ?? ShellText.split(node?.text ?? "")
+            node?.elements?.compactMap(\.text) ?? CommandWords.split(node?.text ?? "", isScript: false)
         }
         let node = entry.value
         let replicas = node["deploy"]?["replicas"] ?? node["scale"]
@@ -73,15 +73,17 @@ struct ComposeService {
 
     /// The arguments of redis-server; nil if the image or a script starts the server.
     var commandLine: ServerCommandLine? {
-        let parts: [String] = self.words.flatMap { $0.contains(" ") ? ShellText.split($0) : [$0] }
-        // `sh -c "redis-server ..."` leaves quotes on the first and the last word.
-        let words = parts.map { word -> String in word.count > 2 ? word.filter { !"\"'".contains($0) } : word }
+        let words: [String] = self.words.flatMap { word -> [String] in
+            // A script of `sh -c`, or an option with its value.
+            let hasSeveral: Bool = word.contains("-server") || word.hasPrefix("--")
+            return hasSeveral ? CommandWords.split(word, isScript: true) : [word]
+        }
         // The entrypoint of the official images puts redis-server before options and files.
         let isProgramImplied = words.first.map { $0.hasPrefix("-") || $0.hasSuffix(".conf") } ?? false
         let afterProgram = words.firstIndex { $0.hasSuffix("-server") }.map { $0 + 1 }
         guard afterProgram != nil || isProgramImplied else { return nil }
         let start = afterProgram ?? 0
-        let shellOperators = ["&&", ";", "||", "&"]
+        let shellOperators = ["&&", ";", "||", "&", "|", ">", ">>", "2>&1"]
         let arguments = words[start...].prefix { !shellOperators.contains($0) }
         return ServerCommandLine(Array(arguments))
     }

@@ -27,7 +27,24 @@ struct FileTexts {
     var hasRenderedChart: Bool { files.keys.contains { inputFiles.generatedText(at: $0) != nil } }
 
     mutating func parse(_ file: SourceFile) throws(Diagnostic) -> [YAMLNode] {
-        try YAMLReader.manifests(of: file, counting: &nodeCount)
+        try Self.requireIndentation(of: file)
+        return try YAMLReader.manifests(of: file, counting: &nodeCount)
+    }
+
+    /// A manifest that has lost its indentation may still be valid YAML, and would cause many misleading errors.
+    private static func requireIndentation(of file: SourceFile) throws(Diagnostic) {
+        let lines: [Substring] = file.lines
+        let fields: [String] = ["name:", "namespace:", "labels:", "annotations:", "creationTimestamp:"]
+        for index in lines.indices where lines[index].utf8.starts(with: "metadata:".utf8) {
+            guard lines[index].trimmed == "metadata:",
+                let next = lines[(index + 1)...].firstIndex(where: { !$0.isEmpty }),
+                fields.contains(where: lines[next].hasPrefix)
+            else { continue }
+            throw Diagnostic(
+                at: .file(file.path, line: next + 1, column: 1), "the indentation is lost",
+                "this line belongs under metadata, and YAML shows that only by indentation",
+                instead: "copy the text again from the original file, or from the raw view of the web page")
+        }
     }
 
     /// Records a file that exists but is not read.

@@ -11,16 +11,16 @@ extension FoundFiles {
     /// Takes CLUSTER NODES or a redis.conf from the directory; false if the text is neither.
     @discardableResult
     mutating func takeText(_ file: SourceFile) -> Bool {
-        let hasPods: Bool = takePodTable(file)
+        let hasTables: Bool = takeTables(file)
         if PastedListing.isOne(file) {
             candidates.listings.add(file, file.path, .found)
             reports += ServerReport.pasted(info: file)
             return true
         }
-        return takeConfiguration(file, .found) || hasPods
+        return takeConfiguration(file, .found) || hasTables
     }
 
-    /// Takes a redis.conf, or the output of CONFIG GET or INFO.
+    /// Takes a redis.conf, or the output of CONFIG GET, INFO or CLUSTER INFO.
     /// Returns false if the file is none of these.
     mutating func takeConfiguration(_ file: SourceFile, _ claim: Claim) -> Bool {
         let infos = ServerReport.pasted(info: file)
@@ -32,6 +32,8 @@ extension FoundFiles {
             let report = ServerReport(pastedConfig: configGetReply)
             reports.append(report)
             if report.hasWholeConfig { candidates.configGetReplies.add(configGetReply, file.path, claim) }
+        } else if let report = ServerReport(pastedClusterInfo: file) {
+            reports.append(report)
         } else {
             return false
         }

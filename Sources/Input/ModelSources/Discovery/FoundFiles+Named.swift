@@ -99,7 +99,7 @@ extension FoundFiles {
         if let refusal = ForeignFormat.refusal(of: file.path, lines: file.lines) { return log.add(refusal) }
         if takeHistory(file, log) { return }
         let firstObjectLine = file.lines.firstIndex { $0.hasPrefix("kind:") || $0.hasPrefix("apiVersion:") }
-        let hasPods: Bool = firstObjectLine == nil && takePodTable(file)
+        let hasTables: Bool = firstObjectLine == nil && takeTables(file)
         if PastedListing.isOne(file), firstObjectLine == nil || !PastedListing.isWithinText(file) {
             if let line = firstObjectLine {
                 log.error(
@@ -111,7 +111,7 @@ extension FoundFiles {
             // CLUSTER NODES and other input may arrive through one pipe.
             let rest = SourceFile(path: file.path, text: PastedListing.others(file).joined(separator: "\n"))
             _ = takeConfiguration(rest, .named)
-        } else if hasPods {
+        } else if hasTables {
             _ = takeConfiguration(file, .named)
         } else if firstObjectLine != nil, let (rest, configuration) = JoinedFiles.withoutConfiguration(file) {
             candidates.configurations.add(configuration, file.path, .named)

@@ -4,10 +4,12 @@ import RedisText
 import SavedText
 
 extension FoundFiles {
-    /// Takes the output of `kubectl get pods -o wide`; false if the text has none. It may have other replies too.
-    @discardableResult
-    mutating func takePodTable(_ file: SourceFile) -> Bool {
-        guard let table = PodTable(file) else { return false }
+    /// Takes the output of `kubectl get pods -o wide` and `kubectl get nodes`; false if the text has neither. It may
+    /// have other replies too.
+    mutating func takeTables(_ file: SourceFile) -> Bool {
+        let workers: [WorkerRow] = WorkerRow.all(in: file)
+        for row in workers where !workerRows.contains(where: { $0.name == row.name }) { workerRows.append(row) }
+        guard let table = PodTable(file) else { return !workers.isEmpty }
         if podTable == nil { podTable = table } else { podTable?.append(table) }
         return true
     }

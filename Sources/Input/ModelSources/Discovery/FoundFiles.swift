@@ -47,6 +47,8 @@ struct FoundFiles {
     var reports: [ServerReport] = []
     /// Pasted output of `kubectl get pods -o wide`.
     var podTable: PodTable?
+    /// Pasted output of `kubectl get nodes`.
+    var workerRows: [WorkerRow] = []
     /// ServerReport documents that have yet to be read.
     var reportDocuments: [YAMLNode] = []
 

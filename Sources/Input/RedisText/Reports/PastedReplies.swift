@@ -1,4 +1,4 @@
-import SavedText
+package import SavedText
 
 /// Splits pasted text into reports: any sections of INFO, LATENCY HISTOGRAM, MEMORY STATS, and the output of
 /// `redis-cli --cluster check`, `--bigkeys`, `--memkeys` and `kubectl top pods`. All become fields like those of INFO.
@@ -52,7 +52,7 @@ struct PastedReplies {
     private init(path: String) { self.path = path }
 
     /// The line without colours, and without the marks of a quotation.
-    private static func plain(_ line: Substring) -> String {
+    fileprivate static func plain(_ line: Substring) -> String {
         let uncoloured = line.contains("\u{1B}") ? line.replacing(/\x{1B}\[[0-9;]*[a-zA-Z]/, with: "") : line
         return uncoloured.drop { $0 == ">" || $0.isWhitespace }.trimmed
     }
@@ -81,6 +81,7 @@ struct PastedReplies {
             reports[index].error = line
             isClosed = true
         } else if let name = ToolOutput.unusedReply(words, hasMemoryStats: hasMemoryStats) {
+            if line == "cluster_state:fail" { set("cluster_state", "fail") }
             // Valkey 9 has these lines in its INFO.
             if name == "CLUSTER INFO", reports.last?.info["valkey_version"] != nil { return }
             // The others are refused with a hint of their own if nothing else is in their file.
@@ -178,6 +179,25 @@ struct PastedReplies {
             fill("used_memory_rss", fields["mem_fragmentation_ratio"].flatMap { Double($0) }.map { used * $0 })
         }
         return fields.filter { !substitutes.contains($0.key) }
+    }
+}
+
+extension ServerReport {
+    /// The report of a text that has only the output of CLUSTER INFO, and perhaps prompts; nil for any other text.
+    package init?(pastedClusterInfo file: SourceFile) {
+        guard TextBytes.has("cluster_state:", in: file.text),
+            !["kind:", "--cluster create", "redis-trib"].contains(where: { TextBytes.has($0, in: file.text) })
+        else { return nil }
+        let lines: [String] = file.lines.map(PastedReplies.plain)
+        guard let index = lines.firstIndex(where: { $0.hasPrefix("cluster_state:") }) else { return nil }
+        self.init()
+        isDocument = false
+        location = .file(file.path, line: index + 1, column: 1)
+        if lines.contains("cluster_state:fail") {
+            info["cluster_state"] = "fail"
+        } else {
+            unusedReplies = [UnusedReply(name: "CLUSTER INFO", location: location)]
+        }
     }
 }
 

@@ -1,8 +1,10 @@
 import Assessment
+import Kubernetes
 import ModelFile
 import Requests
 import Results
 import Runbook
+import SavedText
 import Survival
 import SystemModel
 import Wording
@@ -49,8 +51,18 @@ struct RoleNotice {
 
     var condition: RoleCondition { RoleCondition(state) }
 
-    /// The shell command that runs CLUSTER NODES on the first server.
-    private var query: String { ServerShell(loaded.model).redis(0, "CLUSTER NODES") }
+    /// The input has CLUSTER NODES, but no pods to which its addresses could belong.
+    private var lacksPodAddresses: Bool {
+        guard let deployment = state.kubernetes, !deployment.objects.pods.contains(where: deployment.roster.owns)
+        else { return false }
+        return loaded.modelFiles.contains { loaded.isListing($0.path) }
+    }
+
+    /// The shell command whose output shows the roles: usually CLUSTER NODES on the first server.
+    private var query: String {
+        let shell = ServerShell(loaded.model)
+        return lacksPodAddresses ? shell.command("get pods", ["-o", "wide"]) : shell.redis(0, "CLUSTER NODES")
+    }
 
     /// The notice in one line; nil if the roles are known.
     var text: String? {
@@ -81,7 +93,8 @@ struct RoleNotice {
         let paths = Array(arguments.prefix { !$0.hasPrefix("--") })
         // If the model already comes from standard input, the roles can't be piped in too.
         guard !arguments.contains("-") else {
-            return "\(query) > nodes.txt    # then pass nodes.txt along with the model"
+            let file: String = lacksPodAddresses ? "pods.txt" : "nodes.txt"
+            return "\(query) > \(file)    # then pass \(file) along with the model"
         }
         // Leave the run count and the seed out of the suggested command.
         var options: [String] = []
