@@ -97,6 +97,12 @@ struct OperatorReleaseTests {
         #expect(fixes.plan.change?.patches.map(\.isCustomResource) == [true])
     }
 
+    @Test func theLivenessProbeOfBothRolesAcceptsLoading() throws {
+        let fixes = try WrittenFixes(.liveness, of: redis("v0.26.0"))
+        #expect(fixes.spec?["redisFollower"]?["livenessProbe"]?.json.contains("LOADING") == true)
+        #expect(fixes.after.kubernetes?.containers.map { $0.livenessProbe?.requirement } == [.answer, .answer])
+    }
+
     @Test func aPatchHasOnlyTheFieldsOfItsRelease() throws {
         let old = try WrittenFixes(.requiredAntiAffinity, .zoneSpread, of: valkey("v0.3.0"))
         #expect(old.kinds == [.requiredAntiAffinity] && old.spec?["affinity"] != nil && old.spec?["scheduling"] == nil)

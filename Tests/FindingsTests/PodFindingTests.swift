@@ -71,7 +71,7 @@ struct PodFindingTests {
         #expect(try told(SmallManifests.model(container: Self.server), "on a persistent volume") == nil)
     }
 
-    /// A minute of loading under a probe that requires PONG. A startup probe may tolerate it.
+    /// A minute of loading under a probe that requires PONG. A startup probe covers only the start.
     @Test func probesThatStopServersThatOnlyLoad() throws {
         let pong = "exec: {command: [sh, -c, 'redis-cli ping | grep PONG']}, periodSeconds: 5"
         let plain = try SmallManifests.model(container: "\(Self.server), livenessProbe: {\(pong)}")
@@ -80,10 +80,11 @@ struct PodFindingTests {
         #expect(try told(plain, words, "environment.process.loading=1s") == nil)
         let finding = try told(plain, words, "environment.process.loading=60s")
         #expect(finding?.severity == .problem && finding?.sentence.hasSuffix("restarted server never comes up") == true)
-        #expect(finding?.advice == "add a startupProbe with the same check, with failureThreshold: 8")
+        #expect(finding?.advice.hasPrefix("accept LOADING in the livenessProbe") == true)
         let patient = try SmallManifests.model(
             container: "\(Self.server), livenessProbe: {\(pong)}, startupProbe: {\(pong), failureThreshold: 30}")
-        #expect(try told(patient, words, "environment.process.loading=60s") == nil)
+        let inResync = try told(patient, words, "environment.process.loading=60s")
+        #expect(inResync?.sentence.contains("a replica in a full resync") == true)
         let tolerant = try SmallManifests.model(
             container: "\(Self.server), livenessProbe: {exec: {command: [redis-cli, ping]}}")
         #expect(try told(tolerant, words, "environment.process.loading=60s") == nil)

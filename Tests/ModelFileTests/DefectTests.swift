@@ -56,6 +56,41 @@ struct DefectTests {
         #expect(try model.read().findings.contains { $0.defect == .oneDirectory } == (expected != nil))
     }
 
+    @Test(arguments: [(6, "", nil), (5, "", Defect.oneDirectory), (1, ", subPathExpr: '$(POD)'", nil)])
+    func volumesInOneNFSDirectory(_ directories: Int, _ path: String, _ expected: Defect?) throws {
+        let volumes: [String] = (0..<6).map { number in
+            "kind: PersistentVolume\nmetadata: {name: v\(number)}\nspec: {capacity: {storage: 1Gi}, "
+                + "accessModes: [ReadWriteOnce], nfs: {server: files, path: /d\(number % directories)}}\n"
+        }
+        let model: SystemModel = try SmallManifests.model(
+            container: "\(Self.server)], \(Self.podName), volumeMounts: [{name: data, mountPath: /data\(path)}]",
+            objects: volumes
+        ).read().model
+        #expect(model.defect == expected)
+        #expect((model.evidence.remedy?.contains("files:/d0") == true) == (expected != nil))
+    }
+
+    @Test(arguments: [(1, nil), (2, Defect.noCreation)])
+    func tooFewMastersToCreate(_ replicas: Int, _ expected: Defect?) throws {
+        let hosts: String = (0..<6).map { "redis-\($0).redis:6379" }.joined(separator: " ")
+        let job: String =
+            "kind: Job\nmetadata: {name: create}\nspec: {template: {spec: {containers: [{name: c, image: redis, "
+            + "command: [sh, -c, 'redis-cli --cluster create \(hosts) --cluster-replicas \(replicas)']}]}}}\n"
+        #expect(
+            try defect(SmallManifests.model(container: "\(Self.server)], \(Self.mount)", objects: [job])) == expected)
+    }
+
+    @Test(arguments: [
+        ("cluster-announce-port 16379", Defect.refusedReplicas), ("cluster-announce-bus-port 6379", .closedPort),
+        ("cluster-announce-port 16379\ncluster-announce-bus-port 26379", nil),
+    ])
+    func onePortForClientsAndTheBus(_ lines: String, _ expected: Defect?) throws {
+        let model = try ScratchModel()
+        try model.write("apiVersion: rehearse/v1\nkind: Environment\nmetadata: {name: hosts}\n", to: "environment.yaml")
+        try model.write("cluster-enabled yes\n\(lines)\n", to: "redis.conf")
+        #expect(try defect(model) == expected)
+    }
+
     private static let sets = (0..<6).map { number in
         """
         kind: StatefulSet

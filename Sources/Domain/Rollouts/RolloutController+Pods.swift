@@ -111,6 +111,14 @@ extension RolloutController {
         return .perform(.deletePod(broken.name, if: broken.status == nil ? .always : .withoutSlots))
     }
 
+    /// The same for a step between the change of the templates and `replacePods`, which would wait for that pod.
+    func replaceBrokenPodEarly() -> RolloutDecision? {
+        guard progress.isHolding, progress.hasBegunChange,
+            steps[progress.step...].contains(.replacePods(newVolumes: false))
+        else { return nil }
+        return awaitWorkloads() ?? replaceBrokenPod(among: members.filter { $0.pod?.isOutdated == true }.map(\.name))
+    }
+
     /// Replaces an old-version replica whose master already runs the new version. After a failure it may need a full
     /// resync, and be unable to read the newer RDB format.
     private func replaceStrandedReplica(among outdated: [String]) -> RolloutDecision? {

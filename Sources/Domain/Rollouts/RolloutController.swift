@@ -144,7 +144,7 @@ package struct RolloutController: Sendable {
         case .addWorkers(let names, let text): hasWorkers(names) ? nil : once(.ask(text, details: []))
         case .promote(let server): promote(server)
         case .reassign(let pairs): reassign(pairs)
-        case .attach(let server, let master): attach(server, toShardOf: master)
+        case .attach(let server, let master): replaceBrokenPodEarly() ?? attach(server, toShardOf: master)
         case .separateReplicas: separateReplicas()
         case .secureLayout(let coversZones, let keepsShards):
             secureLayout(coversZones: coversZones, keepsShards: keepsShards)
@@ -156,7 +156,7 @@ package struct RolloutController: Sendable {
         case .awaitSync(let servers): awaitSync(of: servers)
         case .cordon(let workers): avoid(workers)
         case .uncordon(let worker): uncordon(worker)
-        case .move(let server): move(server)
+        case .move(let server): replaceBrokenPodEarly() ?? move(server)
         case .resize(let server, let request, let limit): resize(server, request: request, limit: limit)
         case .expandClaims: expandClaims()
         case .scale(let workload, let replicas): scale(workload, to: replicas)

@@ -90,6 +90,15 @@ package struct RedisCLI: Sendable {
     package func call(_ command: String, for purpose: Purpose = .client, peer: String? = nil) -> String {
         var client = ([program] + options(for: purpose)).joined(separator: " ")
         if let peer { client = "timeout 2 \(client) \(peer)" }
+        return pipeline(client, command)
+    }
+
+    /// A call of the container's own server that gives up after some time.
+    func call(_ command: String, timeoutSeconds: Int) -> String {
+        pipeline((["timeout", "\(timeoutSeconds)", program] + options()).joined(separator: " "), command)
+    }
+
+    private func pipeline(_ client: String, _ command: String) -> String {
         guard sendsAuthOnStdin else { return "\(client) \(command)" }
         // On standard input, all arguments must be on one line.
         let inputLine = command == "\"$@\"" ? "$*" : command

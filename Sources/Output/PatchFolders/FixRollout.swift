@@ -119,39 +119,56 @@ package struct FixRollout {
         return plan
     }
 
+    var commands: CommandOrder {
+        let hasOperator: Bool = if case .resource = loaded.owner { true } else { false }
+        let hasReplicas: Bool = (0..<loaded.model.shape.masters).allSatisfy(loaded.model.shape.hasReplicas)
+        return CommandOrder(fixes, method: method, hasOperator: hasOperator, hasReplicas: hasReplicas)
+    }
+
+    /// A server in a crash loop takes no commands. Its new pod gets the settings and sizes from the files.
+    private func withoutCrashLoopingServers(_ section: RolloutPlan.Section) -> RolloutPlan.Section {
+        let servers: [String] = fixes.flatMap(\.crashLoopingServers)
+        guard !servers.isEmpty else { return section }
+        let steps: [RolloutStep] = section.steps.filter { step in
+            switch step {
+            // Without an AOF it would start empty, and it may have the only copy of its shard.
+            case .configure(_, "appendonly", _, _) where ClusterState(loaded.model).isDownAlready: true
+            case .configure(let server, _, _, _), .resize(let server, _, _): !servers.contains(server)
+            default: true
+            }
+        }
+        return RolloutPlan.Section(section.title, steps)
+    }
+
     /// The commands come first, because they name today's masters and cost no restart. The files come last.
+    /// `CommandOrder` has the exceptions.
     ///
     /// - Parameters:
     ///   - edits: changes of files that the user must make by hand.
     ///   - patched: the cluster as it is read back from the changed files. A forecast does not need it.
     package func plan(edits: [RolloutStep] = [], patched: LoadedModel? = nil) -> RolloutPlan {
-        let isManagedByOperator = if case .resource = loaded.owner { true } else { false }
-        var stepsAfterFiles: [RolloutStep] = []
-        let commandSections = fixes.map { fix in
-            // `roleSteps` replaces the steps after the rollout, and an operator does its own scaling.
-            let steps = fix.steps.filter { $0.role != .afterRollout && !($0.role == .scaling && isManagedByOperator) }
-            let filesStepIndex = steps.firstIndex { $0.role == .applyingFiles } ?? steps.count
-            stepsAfterFiles += steps[filesStepIndex...].flatMap(\.planned)
-            return RolloutPlan.Section(fix.title, steps[..<filesStepIndex].flatMap(\.planned))
-        }
+        let commands: CommandOrder = commands
         let finishesRollout = fixes.contains(where: \.finishesRollout)
-        let fileSteps = changesObjects ? stepsApplyingFiles(edits, then: stepsAfterFiles) : edits
+        let fileSteps = changesObjects ? stepsApplyingFiles(edits, then: commands.afterFiles) : edits
         var replacementSteps: [RolloutStep] = []
         if finishesRollout, !changesObjects {
             replacementSteps = RolloutBuilder.replacement(around: [], newVolumes: false)
         }
         let finalSteps: [RolloutStep] = changesObjects ? [.finishChange, .verify] : [.verify]
-        var sections = [keptSettingsSection] + commandSections
+        var sections = ([keptSettingsSection] + commands.beforeFiles).map(withoutCrashLoopingServers)
         sections += [
             .init("Apply the changed files", fileSteps),
             .init("Replace the outdated pods", replacementSteps),
+        ]
+        sections += commands.afterPods
+        sections += [
             .init("Check the roles", roleSteps),
             .init("Verify the result", finalSteps),
         ]
         var plan = RolloutBuilder(from: loaded, to: patched ?? loaded, volumes: volumes).plan(sections, servers: after)
         plan.precondition = precondition
         if finishesRollout { plan.setStrategies(of: after.kubernetes?.roster.sets ?? []) }
-        plan.curesResyncs = fixes.first?.kind == .moreMemory
+        plan.curesResyncs = fixes.first { $0.kind != .liveness }?.kind == .moreMemory
         switch method {
         // These pods have claims already. `RolloutBuilder` limits their undo with `oneWay`.
         case .replacingServers where volumes != nil: break
@@ -168,7 +185,7 @@ package struct FixRollout {
     private var precondition: RolloutPlan.Precondition {
         guard recovery.isEmpty else { return .writable }
         let isPending = loaded.model.kubernetes?.placement?.contains(nil) == true
-        let needsRepair = fixes.contains(where: Self.isRepairByCommands)
+        let needsRepair = fixes.contains { Self.isRepairByCommands($0) || !$0.crashLoopingServers.isEmpty }
         let isUnhealthyToday = isPending || needsRepair || !loaded.model.servers.down.isEmpty
         return isUnhealthyToday ? .none : .healthy
     }

@@ -21,6 +21,7 @@ package struct PlanReadme {
     private var commands: [String] = []
     private var hasPostRenderer: Bool = false
     private var hasRecovery: Bool = false
+    private var hasDelayedCommands: Bool = false
 
     package init(plan: RolloutPlan, model: SystemModel) {
         self.plan = plan
@@ -45,6 +46,7 @@ package struct PlanReadme {
         let steps = fixes.flatMap { $0.steps.prefix { $0.role != .applyingFiles } }.filter { $0.role != .afterRollout }
         commands = steps.flatMap { $0.planned.flatMap(precautions) + $0.shown }
         hasPostRenderer = rollout.layout.hasPostRenderer
+        hasDelayedCommands = rollout.steps.commands.isDelayed
         hasRecovery = !rollout.steps.recovery.isEmpty
     }
 
@@ -62,7 +64,9 @@ package struct PlanReadme {
         blocks += [["## Apply and undo"], code(usage), [text(undoText)]]
         if let reminder = plan.reminder { blocks += [["## Afterwards"], [text(reminder)]] }
         blocks += [["## By hand"], [text(caution)]]
-        if plan.refusal == nil, !plan.replacesClaims { blocks.append(code(commands + stepsByHand)) }
+        if plan.refusal == nil, !plan.replacesClaims, !hasDelayedCommands {
+            blocks.append(code(commands + stepsByHand))
+        }
         let page = blocks.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") + "\n" }.joined(separator: "\n")
         return PatchFolder.File(path: PatchIndex.readmeName, text: page)
     }
@@ -92,6 +96,9 @@ package struct PlanReadme {
     private var caution: String {
         if plan.refusal != nil { return "There are no steps to run by hand, for the reason at the top of this page." }
         if plan.replacesClaims { return "Use rehearse apply for this plan, because a wrong step can delete a volume." }
+        if hasDelayedCommands {
+            return "Use rehearse apply for this plan, because no server may restart or resync under the old probe."
+        }
         let context = plan.kubernetes?.context.map { " in context \($0)" } ?? ""
         return "Run one command at a time\(context), and wait each time until all replicas are in sync."
     }

@@ -35,8 +35,3 @@ extension ServerSet {
 
     static func text(_ seconds: Double) -> String { DurationText.text(ofNanoseconds: seconds.rounded() * 1e9) }
 }
-
-extension LivenessProbe {
-    /// Whether the probe treats -LOADING as a failure.
-    var requiresDataset: Bool { requirement == .dataset || requirement == .link || requirement == .state }
-}

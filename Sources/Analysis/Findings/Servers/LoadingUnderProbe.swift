@@ -1,61 +1,56 @@
 import DiscreteEvent
 import InputFields
 import Kubernetes
+import Runbook
 import Settings
 import SystemModel
 
 extension ServerSet {
     /// A probe that checks the reply restarts a server that is only loading its dataset.
     var loadingUnderProbe: [Finding] {
-        if let probe = startupProbe, probe.requiresDataset { return loading(under: probe, .startup) }
-        if let probe = container.livenessProbe, probe.requiresDataset { return loading(under: probe, .liveness) }
-        return []
+        var findings: [Finding] = []
+        let liveness: LivenessProbe? = container.livenessProbe.flatMap { $0.requiresDataset ? $0 : nil }
+        if let probe = startupProbe, probe.requiresDataset {
+            findings = loading(.atStart, under: probe, named: "startup")
+        } else if let liveness {
+            findings = loading(.atStart, under: liveness, named: "liveness")
+        }
+        // Neither a startup probe nor an initial delay protects a replica that has been running for a while.
+        guard let liveness, model.shape.isReplicated else { return findings }
+        findings += loading(.inResync, under: liveness, named: "liveness")
+        return [findings.first { $0.severity == .problem } ?? findings.first].compactMap(\.self)
     }
 
-    private enum ProbeKind: String { case startup, liveness }
+    private enum Load { case atStart, inResync }
 
-    private func loading(under probe: LivenessProbe, _ kind: ProbeKind) -> [Finding] {
-        let probeClause =
-            "its \(kind.rawValue) probe treats -LOADING as a failure, and stops a container after "
-            + "\(Self.text(probe.startupWindow))"
+    private func loading(_ load: Load, under probe: LivenessProbe, named name: String) -> [Finding] {
+        let window: Double = load == .atStart ? probe.startupWindow : probe.errorWindow
+        let probeClause: String =
+            "its \(name) probe treats -LOADING as a failure, and stops a container after \(Self.text(window))"
+        let advice: String =
+            "accept LOADING in the \(name)Probe: \(RedisCLI(model).program) PING | \(AliveProbe.replyCheck) "
+            + "(the plan's step liveness)"
         guard !model.environment.isDatasetUnknown else {
             return [
                 Finding(
                     .loadingUnderProbe, .note, object,
-                    "\(probeClause): a server that needs longer to load its dataset never comes up",
-                    advice: remedy(kind, probe, seconds: nil))
+                    "\(probeClause): a server that needs longer to load its dataset never comes up", advice: advice)
             ]
         }
         let process = model.environment.process
-        let slowStartSeconds = (process.startUp.quantile(0.99) + process.loading.quantile(0.99)) / 1e9
-        guard slowStartSeconds > probe.startupWindow else { return [] }
-        let failsTypicalStart = process.typicalStart / 1e9 > probe.startupWindow + Double(probe.periodSeconds)
+        func seconds(quantile: Double) -> Double {
+            (process.loading.quantile(quantile) + (load == .atStart ? process.startUp.quantile(quantile) : 0)) / 1e9
+        }
+        guard seconds(quantile: 0.99) > window else { return [] }
+        let failsTypicalLoad: Bool = seconds(quantile: 0.5) > window + Double(probe.periodSeconds)
+        let server: String = load == .atStart ? "a restarted server" : "a replica in a full resync"
+        let neverComesUp: Bool = failsTypicalLoad && load == .atStart
         return [
             Finding(
-                .loadingUnderProbe, failsTypicalStart ? .problem : .warning, object,
-                "\(probeClause), and loading the dataset takes up to \(Self.text(slowStartSeconds)): "
-                    + "a restarted server "
-                    + (failsTypicalStart ? "never comes up" : "may have to start over several times"),
-                advice: remedy(kind, probe, seconds: slowStartSeconds))
+                .loadingUnderProbe, failsTypicalLoad ? .problem : .warning, object,
+                "\(probeClause), and loading the dataset takes up to \(Self.text(seconds(quantile: 0.99))): \(server) "
+                    + (neverComesUp ? "never comes up" : "may have to start over several times"),
+                advice: advice)
         ]
-    }
-
-    /// - Parameter seconds: how long a server needs to start; nil if unknown.
-    private func remedy(_ kind: ProbeKind, _ probe: LivenessProbe, seconds: Double?) -> String {
-        guard let seconds else {
-            return "accept LOADING as an answer, or add a startupProbe that outlasts the longest load"
-        }
-        // Kubernetes 1.17 has no startup probes.
-        guard deployment.version != .v117 else { return "set initialDelaySeconds: \(Int(seconds.rounded(.up)))" }
-        func threshold(period: Double, delay: Double) -> Int { Int(((seconds - delay) / period).rounded(.up)) + 1 }
-        switch kind {
-        case .startup:
-            let failures = threshold(period: Double(probe.periodSeconds), delay: Double(probe.initialDelaySeconds))
-            return "set failureThreshold: \(failures) in the startupProbe"
-        case .liveness:
-            // A new probe has the defaults of Kubernetes.
-            let failures = threshold(period: 10, delay: 0)
-            return "add a startupProbe with the same check, with failureThreshold: \(failures)"
-        }
     }
 }

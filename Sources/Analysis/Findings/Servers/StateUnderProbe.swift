@@ -1,5 +1,6 @@
 import InputFields
 import Kubernetes
+import Runbook
 
 extension ServerSet {
     /// A liveness probe must not check a condition that a restart can't fix.
@@ -7,7 +8,7 @@ extension ServerSet {
         guard let probe = container.livenessProbe, probe.requirement == .state || probe.requirement == .link else {
             return []
         }
-        let wait = Self.text(Double(probe.failureThreshold - 1) * Double(probe.periodSeconds))
+        let wait = Self.text(probe.errorWindow)
         let isOfState = probe.requirement == .state
         return [
             Finding(

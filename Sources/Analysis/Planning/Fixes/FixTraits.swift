@@ -15,6 +15,7 @@ package struct FixTraits: Sendable {
         case setting
         /// Tried only if a candidate plan misses its goal in a way that this fix may cure. The hook is an exception:
         /// `PlanSearch.withSettings` adds it from the start, unless the pods have one or shutdown-failover applies.
+        /// It also adds the fix of a probe that may stop healthy servers.
         case variant
         /// It helps only clients, and is added if the plan restarts the pods anyway.
         case alongRestart
@@ -94,6 +95,7 @@ package struct FixTraits: Sendable {
             case .moreProcessor:
                 Self("more-cpu", .variant, cures: crashes + [.restartAll, .deletePod], affects: nil)
             case .failback: Self("failback", .setting, cures: [], affects: [])
+            case .liveness: Self("liveness", .variant, cures: crashes + stops + [.restartAll, .freeze], affects: nil)
             case .moreMemory: Self("sizes", .setting, cures: FaultKind.allCases, affects: nil)
             case .appendOnly:
                 Self("aof", .variant, cures: crashes + [.restartAll], affects: nil)
@@ -113,6 +115,7 @@ extension Proposal.Kind {
     var commands: [String] {
         switch self {
         case .handOver: ["role", "info", "cluster|nodes", "cluster|failover"]
+        case .liveness: ["ping"]
         case .dataBeforeNext: ["info", "cluster|nodes"]
         case .rejoin: ["info", "cluster|nodes", "cluster|myid", "cluster|meet", "cluster|replicate", "getent"]
         case .failback, .mastersElsewhere: Self.handoverCommands

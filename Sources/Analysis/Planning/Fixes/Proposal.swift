@@ -9,7 +9,7 @@ package struct Proposal: Sendable {
         /// Any repair of a cluster that is unhealthy now.
         case connection
         // These come before any step that restarts or resyncs a server.
-        case moreMemory, appendOnly
+        case liveness, moreMemory, appendOnly
         case anotherReplica, anotherWorker, spareWorker
         case shardSpread, zoneSpread, requiredAntiAffinity, workerPerPod, hostnameSpread
         case replicasElsewhere, mastersElsewhere, safeRoles, ownClaims

@@ -27,6 +27,7 @@ struct Proposals {
     func proposal(_ kind: Proposal.Kind) -> Proposal? {
         switch kind {
         case .connection: nextRepair
+        case .liveness: liveness
         case .anotherReplica: hasMissingOrPendingPod ? nil : anotherReplica
         case .anotherWorker: anotherWorker
         case .spareWorker: spareWorker
@@ -59,8 +60,8 @@ struct Proposals {
 
     /// The most urgent repair that the cluster needs.
     private var nextRepair: Proposal? {
-        Repair(model)?.proposal ?? reconnectedServers ?? acceptedWrites ?? runningServers ?? finishedMigrations
-            ?? failoverAllowed ?? workingReplicas ?? finishedRollout
+        Repair(model)?.proposal ?? reconnectedServers ?? acceptedWrites ?? endedCrashLoops ?? runningServers
+            ?? finishedMigrations ?? failoverAllowed ?? workingReplicas ?? finishedRollout
     }
 
     /// The possible placements and roles of the servers.

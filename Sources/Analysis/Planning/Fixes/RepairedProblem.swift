@@ -5,6 +5,7 @@ enum RepairedProblem: Sendable, Equatable {
     case overMaxmemory(servers: [String])
     case failingSaves(servers: [String])
     case down(servers: [String])
+    case crashLoops(servers: [String])
     case openMigrations(importers: [String])
     case failoverDisabled
     case impairedReplicas(servers: [String])

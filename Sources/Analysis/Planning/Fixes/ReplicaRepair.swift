@@ -39,7 +39,7 @@ extension Proposals {
 
     /// The proposal to start these servers. A master that was replaced meanwhile comes back as a replica. If it is
     /// unknown which replica took over, the one that leaves the most workers unsafe to lose is assumed.
-    private func startProposal(_ servers: [Int], in repaired: SystemModel, steps: [Step]) -> Proposal {
+    func startProposal(_ servers: [Int], in repaired: SystemModel, steps: [Step]) -> Proposal {
         let original = Situations(repaired).likeliest
         let outcomes = situations.all.map { possibility -> Situation in
             let promoted = possibility.situation.masters.filter { !original.masters.contains($0) }

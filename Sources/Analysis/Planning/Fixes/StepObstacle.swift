@@ -51,6 +51,7 @@ extension Proposals {
         case .handOver: return requiringKubernetes(.needless("the pods have a preStop hook that fails over already"))
         case .dataBeforeNext:
             return requiringKubernetes(.needless("the readiness probe waits for a replica's sync already"))
+        case .liveness: return requiringKubernetes(.needless("no liveness or startup probe fails while a server loads"))
         case .disruptionBudget: return requiringKubernetes(obstacleToBudget)
         case .announceAddress:
             return requiringKubernetes(.needless("the input shows no server that keeps an old address"))

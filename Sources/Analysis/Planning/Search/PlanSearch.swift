@@ -106,7 +106,8 @@ struct PlanSearch {
     /// master's role, shutdown-failover comes first, because it needs no restart. `variant` may replace it with the
     /// hook.
     private func withSettings(_ layout: Recipe) -> Recipe {
-        let usual = Set(Proposal.Kind.all(in: .setting))
+        var usual = Set(Proposal.Kind.all(in: .setting))
+        if baseline.assessment.model.hasRiskyProbe { usual.insert(.liveness) }
         let recipe = layout.adding(usual.subtracting(goal.skipped))
         // An update of our own hook helps only clients, so it is offered instead.
         let hasHook = baseline.assessment.model.kubernetes?.handsOver == true

@@ -130,6 +130,7 @@ final class FixBuilder: Sendable {
         let proposals = Proposals(sequence.layout, homes: reader.homes, processor: reader.processor)
         let proposal: Proposal? =
             switch kind {
+            case .liveness where sequence.fixes.contains(where: \.changesLivenessProbe): nil
             case .nodeTimeout: nodeTimeout.map(proposals.nodeTimeout)
             case .moreMemory: reader.sizes(after: [])
             default: proposals.proposal(kind)

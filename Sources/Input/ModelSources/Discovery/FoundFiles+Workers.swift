@@ -24,7 +24,9 @@ struct WorkerRow {
 
     private init?(_ line: Substring, at location: InputLocation) {
         let cells: [Substring] = line.split { $0.isWhitespace || "|`>".contains($0) }
-        guard cells.count >= 5, cells[4].hasPrefix("v1."), KubernetesRelease(String(cells[4])) != nil else { return nil }
+        guard cells.count >= 5, cells[4].hasPrefix("v1."), KubernetesRelease(String(cells[4])) != nil else {
+            return nil
+        }
         states = cells[1].split(separator: ",")
         guard ["Ready", "NotReady", "Unknown"].contains(states.first) else { return nil }
         name = PrintableText.line(of: cells[0].trimmingPrefix("node/").lowercased())

@@ -8,7 +8,7 @@ struct KeyTable: Sendable {
     /// and `address` the announced address.
     enum Setting: CaseIterable {
         case hook, startHook, readiness, affinity, spread, resources, replicas, claims, directives, budget, objects
-        case address
+        case address, liveness, startup
     }
 
     /// How the value of a key is computed.
@@ -79,6 +79,7 @@ struct KeyTable: Sendable {
             .hook: [[Key("\(product).lifecycleHooks")]], .startHook: [[Key("\(product).lifecycleHooks")]],
             .affinity: [[Key("\(product).affinity")]],
             .readiness: [[Key("\(product).customReadinessProbe")]],
+            .liveness: [[Key("\(product).customLivenessProbe")]], .startup: [[Key("\(product).customStartupProbe")]],
             .spread: [[Key("\(product).topologySpreadConstraints")]], .resources: [[Key("\(product).resources")]],
             .replicas: [[Key("cluster.nodes", .podCount), Key("cluster.replicas", .replicasPerMaster)]],
             .claims: [[Key("persistence.enabled", enabled)]], .directives: [[Key("\(product).configmap", lines)]],
@@ -92,7 +93,7 @@ struct KeyTable: Sendable {
         ])
     }
 
-    /// Tested with redis 0.34.18. The chart has no key for the readiness probe's command.
+    /// Tested with redis 0.34.18. The chart has no key for a probe's command.
     private static let cloudPirates = KeyTable(
         alternatives: [
             .hook: [customScript("preStop")], .startHook: [customScript("postStart")],
@@ -129,6 +130,8 @@ struct KeyTable: Sendable {
         .startHook: [[Key("lifecycleHooks")], [Key("lifecycle")]], .affinity: [[Key("affinity")]],
         .spread: [[Key("topologySpreadConstraints")]], .resources: [[Key("resources")]],
         .readiness: [[Key("customReadinessProbe")], [Key("readinessProbe")]],
+        .liveness: [[Key("customLivenessProbe")], [Key("livenessProbe")]],
+        .startup: [[Key("customStartupProbe")], [Key("startupProbe")]],
         .replicas: [[Key("replicaCount", .podCount)], [Key("replicas", .podCount)]],
         .claims: [[Key("persistence.enabled", enabled)]],
         .budget: ["pdb.create", "pdb.enabled", "podDisruptionBudget.enabled"].map { key in
@@ -164,6 +167,7 @@ struct KeyTable: Sendable {
         if release.has(.roleResources) { table.alternatives[.resources]?.append(keysForBothRoles("resources", .whole)) }
         if release.has(.probeCommands) {
             table.alternatives[.readiness] = [keysForBothRoles("readinessProbe", .ownProbe)]
+            table.alternatives[.liveness] = [keysForBothRoles("livenessProbe", .difference)]
         }
         if release.has(.dynamicConfig), !release.has(.losesDynamicConfig) {
             table.alternatives[.directives] = [[Key("redisConfig.dynamicConfig", .extendedList)]]
@@ -179,7 +183,8 @@ struct KeyTable: Sendable {
             .affinity: [[Key("\(section)affinity", .difference)]], .resources: [[Key("resources", .difference)]],
             .directives: [[Key("config", .directiveMap(except: ["cluster-node-timeout"]))]],
             .replicas: [[Key("replicas", .replicasPerMaster)]], .hook: [[Key("containers", .containerPatches)]],
-            .readiness: [[Key("containers", .containerPatches)]],
+            .readiness: [[Key("containers", .containerPatches)]], .liveness: [[Key("containers", .containerPatches)]],
+            .startup: [[Key("containers", .containerPatches)]],
         ])
         // A release that changes the meaning of a constraint fails the check of the patched resource.
         if !section.isEmpty || release.has(.spreadsByShard) && hasResource {
@@ -221,6 +226,8 @@ extension KeyTable.Setting {
         case .affinity: WorkloadPath.podSpec + ["affinity"]
         case .spread: WorkloadPath.podSpec + ["topologySpreadConstraints"]
         case .readiness: ["readinessProbe"]
+        case .liveness: ["livenessProbe"]
+        case .startup: ["startupProbe"]
         case .replicas: ["spec", "replicas"]
         case .claims, .directives, .budget, .objects, .address: nil
         }

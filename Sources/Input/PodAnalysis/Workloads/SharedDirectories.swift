@@ -45,7 +45,9 @@ package struct SharedDirectories {
             let mount: VolumeMount? = RedisSetFinder.container(of: set)?.mounts.first { $0.volume == data.volume }
             let file: String = "\(mount?.subPath ?? ""):\(data.identityPath)"
             let volumes = VolumeLookup(set: set, objects: deployment.objects).persistentVolumes(data.volume)
-            guard ShellText.isKnown(file), !volumes.isEmpty, volumes.allSatisfy({ $0.driver == "nfs" }) else { continue }
+            guard ShellText.isKnown(file), !volumes.isEmpty, volumes.allSatisfy({ $0.driver == "nfs" }) else {
+                continue
+            }
             pods += data.template == nil ? 1 : set.replicas
             for volume in volumes {
                 guard let export = volume.nfs else { continue }

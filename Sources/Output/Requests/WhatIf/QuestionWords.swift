@@ -118,6 +118,7 @@ extension Proposal.Kind {
     private static let aliases: [String: Proposal.Kind] = [
         "prestop": .handOver, "prestophook": .handOver, "readiness": .dataBeforeNext, "readinessprobe": .dataBeforeNext,
         "poddisruptionbudget": .disruptionBudget, "addnode": .anotherWorker, "failbackjob": .failback,
+        "livenessprobe": .liveness, "startupprobe": .liveness,
     ]
 
     /// The step whose ID or alias has the same letters as the word.
