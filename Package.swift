@@ -191,8 +191,8 @@ let package = Package(
             "ModelFile",
             [
                 "ContainerScripts", "DiscreteEvent", "Indirection", "InputFields", "Kubernetes", "Manifests",
-                "ModelSources", "Parallelism", "PodAnalysis", "RedisCluster", "RedisText", "Rollouts", "Runbook",
-                "SavedText", "Settings", "SystemModel", "Wording",
+                "ModelSources", "Parallelism", "PodAnalysis", "Randomness", "RedisCluster", "RedisText", "Rollouts",
+                "Runbook", "SavedText", "Settings", "SystemModel", "Wording",
             ]),
         // Reads scenarios, expectations and experiments, and validates them. Has the built-in scenarios.
         module(

@@ -70,14 +70,15 @@ struct DefectTests {
         #expect((model.evidence.remedy?.contains("files:/d0") == true) == (expected != nil))
     }
 
-    @Test(arguments: [(1, nil), (2, Defect.noCreation)])
-    func tooFewMastersToCreate(_ replicas: Int, _ expected: Defect?) throws {
+    @Test(arguments: [(1, "", nil), (2, "", Defect.noCreation), (1, "nodeSelector: {pool: none}", .noCreation)])
+    func tooFewMastersOrPodsToCreate(_ replicas: Int, _ pod: String, _ expected: Defect?) throws {
         let hosts: String = (0..<6).map { "redis-\($0).redis:6379" }.joined(separator: " ")
         let job: String =
             "kind: Job\nmetadata: {name: create}\nspec: {template: {spec: {containers: [{name: c, image: redis, "
             + "command: [sh, -c, 'redis-cli --cluster create \(hosts) --cluster-replicas \(replicas)']}]}}}\n"
         #expect(
-            try defect(SmallManifests.model(container: "\(Self.server)], \(Self.mount)", objects: [job])) == expected)
+            try defect(SmallManifests.model(container: "\(Self.server)], \(Self.mount)", pod: pod, objects: [job]))
+                == expected)
     }
 
     @Test(arguments: [
@@ -89,6 +90,16 @@ struct DefectTests {
         try model.write("apiVersion: rehearse/v1\nkind: Environment\nmetadata: {name: hosts}\n", to: "environment.yaml")
         try model.write("cluster-enabled yes\n\(lines)\n", to: "redis.conf")
         #expect(try defect(model) == expected)
+    }
+
+    @Test func anUnboundClaimRulesOutNoWorker() throws {
+        let claim: String =
+            "kind: PersistentVolumeClaim\nmetadata: {name: all}\nspec: {storageClassName: nfs, "
+            + "accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}\n"
+        let model: ScratchModel = try SmallManifests.model(
+            container: "\(Self.server)]", pod: "volumes: [{name: all, persistentVolumeClaim: {claimName: all}}]",
+            objects: [claim])
+        #expect(try model.read().model.kubernetes?.usableWorkers.count == 3)
     }
 
     private static let sets = (0..<6).map { number in

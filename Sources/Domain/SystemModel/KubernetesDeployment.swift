@@ -114,6 +114,14 @@ package struct KubernetesDeployment: Sendable {
         let usable = roster.sets.flatMap { set in
             var withoutClaims = set
             withoutClaims.volumeClaimTemplates = []
+            // A written claim is not bound yet, which would rule out every worker.
+            withoutClaims.template.spec.volumes.removeAll { volume in
+                guard case .claim(let name) = volume.source else { return false }
+                return objects.persistentVolumeClaims.contains { claim in
+                    (claim.namespace, claim.name, claim.phase) == (set.namespace, name, .pending)
+                        && !VolumeBinder.waitsForConsumer(claim, in: objects)
+                }
+            }
             let decision = scheduler.evaluate(pod: withoutClaims.pod(ordinal: 0, version: version), in: withoutServers)
             return decision.nodes.filter(\.feasible).map(\.node)
         }

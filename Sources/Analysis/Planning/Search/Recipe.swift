@@ -45,7 +45,8 @@ struct FixSequence {
         // Usually the fix brings its own model. The patched files must be read instead if the workers are only assumed,
         // or if min-replicas-to-write changes, which decides whether a loss is fatal.
         let relaxesRules = fix.kind == .minReplicas && layout.servers.contains { $0.conf.value.minReplicasToWrite > 0 }
-        let needsReader = relaxesRules || (fix.layout != nil && layout.assumesWorkers)
+        // A defect is removed by hand, so the files still have it.
+        let needsReader = relaxesRules || (fix.layout != nil && layout.assumesWorkers && fix.repairedProblem != .defect)
         guard let model = needsReader ? reader.read(fixes)?.model : fix.layout else { return }
         let oldPlacement = layout.kubernetes?.placement
         layout = ClusterState(model, isStrict: layout.isStrict)

@@ -1,6 +1,7 @@
 import InputFields
 import Kubernetes
 import ModelSources
+import PodAnalysis
 import RedisText
 import Runbook
 import SavedText
@@ -43,5 +44,22 @@ struct ArrangedModel {
         let location = input.directory.listing?.location ?? pods.location(of: pods.deployment.roster.sets[0])
         notes += UnhealthyServers(of: model, at: location, isExplained: pods.hasStaleAddresses).notes
         notes.warnings += LooseConfiguration.warnings(input.directory, pods.conf, pods.file.engine)
+        checkPendingPods(of: pods)
+    }
+
+    /// A command can't create the cluster while one of its pods is Pending. This check needs the final workers.
+    private mutating func checkPendingPods(of pods: AccountedPods) {
+        guard model.defect == nil, pods.directory.outcomes.isEmpty, let creation = pods.awaitedCreation,
+            creation.needsAll(of: model.shape.nodes), let pending = PendingPods(of: model),
+            (2...8).allSatisfy({ PendingPods(of: model, seed: $0) != nil })
+        else { return }
+        let finding = Finding(
+            .failedCreation, .problem, creation.owner ?? "cluster",
+            "it can't create the cluster: \(pending.firstName) stays Pending",
+            advice: "add a worker or a volume for \(pending.firstName), which stays Pending (\(pending.reason))",
+            causing: .noCreation)
+        notes.findings.append(finding)
+        model.defect = finding.defect
+        model.evidence.remedy = finding.advice
     }
 }

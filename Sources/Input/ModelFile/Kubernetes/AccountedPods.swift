@@ -54,11 +54,16 @@ struct AccountedPods: ClusterStage {
         }
     }
 
-    /// Reports a command that can't create the cluster, unless the input shows that the cluster exists.
-    private mutating func checkMasterCount() {
+    /// The commands that will create the cluster; nil if nothing runs them, or if the input shows the cluster's roles.
+    var awaitedCreation: ClusterCreation? {
         guard let creation = cluster.creation, !creation.isUnused, cluster.roles.source == .assumed,
             directory.listing == nil, !directory.context.ignoresServers
-        else { return }
+        else { return nil }
+        return creation
+    }
+
+    private mutating func checkMasterCount() {
+        guard let creation = awaitedCreation else { return }
         let object: String = creation.owner ?? pods[0].set.reference
         guard creation.asksForTooFewMasters(among: cluster.shape.nodes),
             let finding = Finding(creating: cluster.shape, with: file.engine, by: object)

@@ -39,14 +39,25 @@ package struct ClusterCreation {
     /// The object that runs the first script, such as `job/create`.
     package var owner: String? { scripts.first?.owner?.key.reference }
 
-    /// Whether every `--cluster create` has too few servers for three masters. Unknown hosts count as all pods.
+    /// Whether every `--cluster create` has too few servers for three masters.
     package func asksForTooFewMasters(among pods: Int) -> Bool {
-        let masterCounts: [Int] = steps.compactMap { step in
+        let sizes = sizes(among: pods)
+        return !sizes.isEmpty && sizes.allSatisfy { $0.servers / 3 <= $0.replicas }
+    }
+
+    /// Whether every `--cluster create` contacts all pods.
+    package func needsAll(of pods: Int) -> Bool {
+        let sizes = sizes(among: pods)
+        return !sizes.isEmpty && sizes.allSatisfy { $0.servers >= pods }
+    }
+
+    /// The servers and the replicas per master of each `--cluster create`. Unknown hosts count as all pods.
+    private func sizes(among pods: Int) -> [(servers: Int, replicas: Int)] {
+        steps.compactMap { step in
             guard case .create(let hosts, let replicas) = step else { return nil }
             let areKnown: Bool = !hosts.isEmpty && hosts.allSatisfy(ShellText.isKnown)
-            return (areKnown ? hosts.count : pods) / (min(max(0, replicas), pods) + 1)
+            return (areKnown ? hosts.count : pods, replicas)
         }
-        return !masterCounts.isEmpty && masterCounts.allSatisfy { $0 < 3 }
     }
 
     /// Looks in the scripts that run; if none creates a cluster, in scripts that could be run by hand.

@@ -172,9 +172,10 @@ package struct DiffSurvey {
     /// overview.
     static func roles(query: String?, use: String) -> RoleSource? {
         query.map { query in
-            RoleSource(
-                source: "assumed", notice: "Roles are assumed. Save CLUSTER NODES \(use).",
-                command: "\(query) > nodes.txt")
+            let (output, file): (String, String) =
+                query.hasSuffix("CLUSTER NODES") ? ("CLUSTER NODES", "nodes.txt") : ("the table of pods", "pods.txt")
+            return RoleSource(
+                source: "assumed", notice: "Roles are assumed. Save \(output) \(use).", command: "\(query) > \(file)")
         }
     }
 
