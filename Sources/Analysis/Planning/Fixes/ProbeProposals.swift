@@ -70,7 +70,7 @@ extension PlanGoal {
         guard !forced.isDisjoint(with: [.dataBeforeNext, .liveness]), model.hasRiskyProbe else { return self }
         var needed: Set<Proposal.Kind> = [.liveness]
         // Before it loads in a full resync, a replica frees its old keys, and may not answer at all.
-        let silence: Double = model.environment.process.emptying.quantile(0.99) / 1e9
+        let silence: Double = (model.fullest ?? model).environment.process.emptying.quantile(0.99) / 1e9
         if !model.conf.replicaLazyFlush, !model.engine.rules.answersWhileEmptying,
             model.strictProbes.contains(where: { !$0.isStartup && $0.probe.failureWindow < silence })
         {

@@ -27,7 +27,9 @@ extension Proposals {
     /// A replica with many keys is unresponsive while it frees them before a full resync, unless another thread does
     /// it.
     var lazyFlush: Proposal? {
-        let freeingNanoseconds = model.environment.process.emptying.quantile(0.5)
+        // Under a strict probe, an unknown dataset counts as full, as it does for the fix of that probe.
+        let sized: SystemModel = model.hasRiskyProbe ? model.fullest ?? model : model
+        let freeingNanoseconds = sized.environment.process.emptying.quantile(0.5)
         guard model.shape.isReplicated, freeingNanoseconds > 1e9, !model.conf.replicaLazyFlush,
             !model.engine.rules.answersWhileEmptying
         else { return nil }
