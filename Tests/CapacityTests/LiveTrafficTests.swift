@@ -66,6 +66,11 @@ struct LiveTrafficTests {
         #expect(demand.hottestShard == 1 && demand.hottestLoad == 1.5)
     }
 
+    @Test("Memory is called unexplained only if keys were sampled")
+    func withoutSample() throws {
+        #expect(try Self.demand(Self.server("master", "used_memory:40000000", keys: [])).unexplained == 0)
+    }
+
     @Test("A shard's size and stream are measured in bytes, whatever its sample and its commands show")
     func bytesOfShards() throws {
         var key = SampledKey(nameLength: 12, type: "string", bytes: 80)

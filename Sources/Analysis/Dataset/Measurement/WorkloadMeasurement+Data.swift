@@ -31,6 +31,8 @@ extension WorkloadMeasurement {
             return
         }
         draft.setMeasured("server.snapshotPerKey", \.server.snapshotPerKey, clusterTotal(sizes.map(\.snapshot)) / keys)
+        // Without a sample, nothing suggests keys that a sample would miss.
+        guard hasKeySample else { return }
         let unexplained = sizes.filter { $0.memory >= ShardSize.smallestMeasurable }.map { $0.unexplained / $0.memory }
         // A sample of a few hundred keys can leave 20 % of the memory unexplained by chance.
         if let worst = unexplained.max(), worst > 0.2 {
