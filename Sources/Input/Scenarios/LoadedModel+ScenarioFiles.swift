@@ -52,6 +52,14 @@ extension LoadedModel {
     /// For a scenario that this model does not offer, explains why the built-in one of that name does not suit the
     /// cluster. Nil if there is no specific explanation.
     package func unsuitableReason(_ name: String) -> Diagnostic? {
+        if ["nfs-stall", "lose-nfs"].contains(name) {
+            return Diagnostic(
+                at: location, "no scenario \"\(name)\"", "the volumes are not on NFS", instead: "run disk-stall")
+        }
+        if name == "replication-lag" {
+            return Diagnostic(
+                at: location, "no scenario \"\(name)\"", "there are no replicas", instead: "add --set replicas=1")
+        }
         if name == BuiltInScenarios.nameOfMassFailure {
             let isWithoutKubernetes = if case .processes = model.deployment { true } else { false }
             return Diagnostic(

@@ -143,7 +143,7 @@ package final class ClusterSimulation {
         bus = ClusterBus(layout: layout, nodes: count) { LargePages.allocateIfWorthwhile($0) }
         alarms = Alarms(count: count)
         network = Network(model: model)
-        storage = Storage(model: model)
+        storage = Storage(model: model, scenario: scenario)
         faults = Faults(processes: count)
         pods = PodWorld(model: model)
         links = .allocate(capacity: count)

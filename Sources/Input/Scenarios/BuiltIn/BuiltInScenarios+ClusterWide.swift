@@ -1,5 +1,6 @@
 import ModelSources
 import Survival
+import SystemModel
 
 /// Faults that hit all servers, or one server permanently.
 extension BuiltInScenarios {
@@ -28,13 +29,35 @@ extension BuiltInScenarios {
                 "full-disk", "A master's volume is full: it refuses writes, and stays master. For how long?",
                 parameters: ["for: {type: duration, default: 5min, description: until space is freed}"],
                 steps: ["fillDisk: {role: master, for: $for}"]))
+        files.append(diskStall)
+        if model.shape.isReplicated { files.append(replicationLag) }
         if names.isKubernetes {
             files.append(
                 file(
                     "lose-pod",
                     "A master's pod never starts again (CrashLoopBackOff). Who takes over, and what is left?",
-                    steps: ["outOfMemory: {role: master, when: loaded}"]))
+                    steps: ["crashLoop: {role: master}"]))
         }
         return files
+    }
+
+    private var diskStall: ScenarioFile {
+        file(
+            "disk-stall", "A disk completes no fsync for a while. Is a replica promoted, and how long do writes wait?",
+            parameters: [
+                "servers: {type: choice, choices: [one, all], default: one, description: one master or all servers}",
+                "for: {type: duration, default: 30s, description: how long the disks hang}",
+            ], steps: ["stallDisk: {target: $servers, for: $for}"])
+    }
+
+    private var replicationLag: ScenarioFile {
+        file(
+            "replication-lag", "All replicas are behind their masters. What is lost if a master dies then?",
+            parameters: [
+                "by: {type: duration, default: 30s, description: how far they are behind}",
+                "for: {type: duration, default: forever, description: until they catch up}",
+                "kill: {type: duration, default: never, description: when a master is killed}",
+            ], steps: ["lag: {target: all, by: $by, for: $for}"],
+            later: Intervention(name: "kill", description: "", verb: "kill: {role: master}"))
     }
 }

@@ -9,7 +9,7 @@ struct StepReader {
     private enum Verb: String, CaseIterable {
         case delete, kill, terminate, freeze, crash, cut, partition, nfs, link, failover, loseVolume, rollout, drain
         case uncordon, preStop, create, replicate, forget, reset, meet, moveSlots, outOfMemory, outOfService
-        case rollingRestart, fillDisk, upgrade, shutdown
+        case rollingRestart, fillDisk, upgrade, shutdown, stallDisk, crashLoop, lag
     }
 
     private static let verbs = Verb.allCases.map(\.rawValue)
@@ -65,6 +65,9 @@ struct StepReader {
         case .outOfMemory: return readMapping(entry, outOfMemory)
         case .freeze: return timedFault(entry, targets.read) { .freeze($0, duration: $1) }
         case .fillDisk: return timedFault(entry, targets.read) { .fillDisk($0, duration: $1) }
+        case .stallDisk: return timedFault(entry, targets.read) { .stallDisk($0, duration: $1) }
+        case .crashLoop: return readMapping(entry) { crashLoop($0, location) }
+        case .lag: return readMapping(entry, lag)
         case .crash: return timedFault(entry, targets.failingWorkers) { .crashNode($0, duration: $1) }
         case .cut: return readMapping(entry, cut)
         case .partition:
@@ -135,6 +138,20 @@ struct StepReader {
                 instead: "add when: loaded, or copying, to have it killed again, or leave it out")
         }
         return targets.read(fields).map { .outOfMemory($0, shortage, duration: duration, restartAfter: delay) }
+    }
+
+    private func crashLoop(_ fields: Fields, _ location: InputLocation) -> Action? {
+        requireKubernetes(location, "crashLoop", "only a kubelet keeps restarting a container")
+        return targets.read(fields).map { .crashLoop($0) }
+    }
+
+    /// `lag: {target: all, by: 30s, for: 5min}`
+    private func lag(_ fields: Fields) -> Action? {
+        let lag: Int64? = fields.require("by", "it says how far the replicas are behind", instead: "add by: 30s")
+            .flatMap { Scalars.duration($0, "by", log) }
+        let duration: Int64? = duration(fields)
+        guard let target = targets.read(fields), let lag else { return nil }
+        return .lagReplicas(target, by: lag, duration: duration)
     }
 
     private func drain(_ fields: Fields, _ location: InputLocation) -> Action? {
@@ -316,7 +333,7 @@ struct StepReader {
         guard model.isOnNFS else {
             log.error(
                 at: location, "nfs in a model without NFS", "its data is on local disks",
-                instead: "write storage: nfs in environment.yaml, or use volumes with nfs")
+                instead: "write storage: nfs in environment.yaml, or use volumes with nfs; for a disk, write stallDisk")
             return nil
         }
         let kind = fields.require("kind", "it selects the type of storage failure", instead: "add kind: stall")

@@ -161,13 +161,16 @@ extension ClusterSimulation {
                     if pods == nil { restartLater(p, restart ?? 0, newAddress: false) }
                 }
             }
-        case .stallDisk, .crashLoop, .lagReplicas: break
+        case .crashLoop: for p in targets { withVictim(p) { beginCrashLoop(p) } }
+        case .stallDisk(_, let duration): storageFault(.stall, targets, duration)
+        case .lagReplicas(_, let lag, let duration): beginLag(lag, of: targets, for: duration)
         case .cutNode, .dropPackets: dropPackets(action, of: targets, step: step)
         case .partition(_, let duration): partition(groups, duration)
         case .link(_, _, let delay, let duration):
             addNetworkFault(groups[0], groups[1], delay: delay, duration)
         case .nfs(let fault, _, let duration):
-            storageFault(fault, targets, duration)
+            // A plan may have moved the volumes off NFS since the scenario was read.
+            if storage.onNFS { storageFault(fault, targets, duration) }
         case .failover(_, let mode):
             for p in targets { manualFailover(p, mode) }
         case .replicate, .forget, .reset, .meet, .moveSlots: order(step, action, targets, faults.partners[step])

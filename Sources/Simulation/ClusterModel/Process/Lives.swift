@@ -88,6 +88,7 @@ extension ClusterSimulation {
     /// run, or if `adoptRevision` or `openVolume` fails.
     func startProcess(_ p: Int) {
         guard processes[p].state == .absent else { return }
+        guard !isKeptDown(p) else { return note(p, "fails to start (CrashLoopBackOff)") }
         let mayStart = pods?.mayRun(p) ?? !traits[p].isDown
         guard mayStart else { return }
         pods?.dropLostFiles(self, p)

@@ -32,14 +32,15 @@ extension ClusterSimulation {
     /// The offset up to which the replication stream has reached a replica's kernel.
     func received(_ r: Int, at time: Int64) -> Int64 {
         let source = Int(links[r].source)
-        if !network.isFaultFree, let offset = lossyOffset(of: r) { return max(links[r].offset, offset) }
+        let limit: Int64 = laggingStreams.isEmpty ? .max : lagLimit(of: r, at: time)
+        if !network.isFaultFree, let offset = lossyOffset(of: r) { return max(links[r].offset, min(offset, limit)) }
         guard hasSource(r), time >= links[r].streamHeldUntil,
             network.cutUntil(r, source, at: time) == nil
         else {
             return links[r].offset
         }
         let sentOffset = offset(of: source, at: time - replicationLag) - links[source].unsent
-        return max(links[r].offset, sentOffset)
+        return max(links[r].offset, min(sentOffset, limit))
     }
 
     /// Whether the replica's source has neither died nor restarted since they connected. Requires `source >= 0`.
@@ -72,12 +73,14 @@ extension ClusterSimulation {
         links[p].offset = offset(of: p, at: time)
         links[p].offsetTime = time
         nodes[p].replication.offset = links[p].offset
+        if !laggingStreams.isEmpty { sampleOffset(of: p, at: time) }
     }
 
     func advanceOffset(_ p: Int, by bytes: Int64, at time: Int64) {
         updateOffset(p, at: time)
         links[p].offset += bytes
         nodes[p].replication.offset = links[p].offset
+        if !laggingStreams.isEmpty { sampleOffset(of: p, at: time) }
     }
 
     /// Whether a replica of `p` lags in its acknowledgements. Replicas that are not in sync yet, or whose worker died

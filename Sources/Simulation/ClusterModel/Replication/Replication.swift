@@ -21,6 +21,7 @@ extension ClusterSimulation {
     func resetReplication() {
         for p in 0..<count { links[p] = ReplicaLink() }
         lossyStreams.removeAll(keepingCapacity: true)
+        laggingStreams.removeAll(keepingCapacity: true)
         lastHistory = UInt32(count)
     }
 
@@ -133,8 +134,9 @@ extension ClusterSimulation {
     private func receiveStream(_ r: Int, from p: Int, at time: Int64, depth: Int = 1) {
         if !network.isFaultFree, lossyOffset(of: r) != nil { return }
         guard network.passes(&links[r].streamHeldUntil, from: p, to: r, at: time) else { return }
-        guard processes[r].state == .running else { return leaveUnread(r, upTo: links[p].offset) }
-        links[r].offset = max(links[r].offset, links[p].offset)
+        let arrived: Int64 = min(links[p].offset, lagLimit(of: r, at: time))
+        guard processes[r].state == .running else { return leaveUnread(r, upTo: arrived) }
+        links[r].offset = max(links[r].offset, arrived)
         links[r].offsetTime = time
         nodes[r].replication.offset = links[r].offset
         nodes[r].replication.lastInteraction = clock.second(at: time)

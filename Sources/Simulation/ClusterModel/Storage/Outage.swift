@@ -1,7 +1,7 @@
 import SystemModel
 
 extension Storage {
-    /// A period in which the NFS server, or the path to it from some mounts, is degraded or down.
+    /// A period in which the NFS server, the path to it from some mounts, or a local disk is degraded or down.
     ///
     /// Its end is known when it begins, so the reply time of an affected request is known too.
     struct Outage {

@@ -15,8 +15,8 @@ struct Storage {
     static let pageBytes = 4096
 
     let onNFS: Bool
-    /// True if the AOF grows while the cluster runs and its fsyncs can take long enough to matter: on NFS, and wherever
-    /// the main thread waits for each of them.
+    /// True if the AOF grows while the cluster runs and its fsyncs can take long enough to matter: on NFS, on a disk
+    /// that will stall, and wherever the main thread waits for each of them.
     let appends: Bool
     /// The main thread may wait for the AOF even without an outage: for each fsync, or for one in the background that
     /// takes a second or more, if that happens more than once in a million times.
@@ -40,6 +40,7 @@ struct Storage {
     /// The random streams for each process's requests.
     var rng: [RandomStream]
     private(set) var clock = WallClock()
+    /// It keeps the outages of local disks too.
     private(set) var server: NFSServer
     private var outageRNG = RandomStream(key: 0)
     private let disk: Environment.Disk
@@ -48,8 +49,11 @@ struct Storage {
     private(set) var syncCount: Int = 0
     private(set) var localSyncTime: Int64 = 0
 
-    init(model: SystemModel) {
-        self.init(StorageSettings(model))
+    init(model: SystemModel, scenario: Scenario? = nil) {
+        var settings = StorageSettings(model)
+        settings.mayStall =
+            scenario?.timeline.contains { if case .stallDisk = $0.action { true } else { false } } ?? false
+        self.init(settings)
         replacesNodesConf = model.engine.rules.replacesNodesConf
         savesInBackground = model.engine.rules.savesInBackground && model.conf.configSaving == .bestEffort
     }
@@ -59,7 +63,7 @@ struct Storage {
         appendFsync = settings.appendFsync
         loads = settings.loads
         measuredSync = settings.measuredSync
-        let affectsLatency = onNFS || appendFsync == .always || measuredSync != nil
+        let affectsLatency = onNFS || settings.mayStall || appendFsync == .always || measuredSync != nil
         appends = affectsLatency && settings.appendOnly && loads.contains { $0.writes > 0 }
         countsFromLastFsync = settings.countsFromLastFsync
         server = NFSServer(settings: settings.nfs)
@@ -100,7 +104,7 @@ struct Storage {
         var outage = outage
         let delayAfterStall = server.settings.thaw.sample(&outageRNG)
         let gracePeriod = server.settings.grace.sample(&outageRNG)
-        if outage.until < ClusterSimulation.never {
+        if onNFS, outage.until < ClusterSimulation.never {
             switch outage.kind {
             case .slow, .drop: break
             case .stall: outage.resumes += delayAfterStall
@@ -125,11 +129,16 @@ struct Storage {
     mutating func leaveOutagesOfHost(_ p: Int) { server.leaveOutagesOfHost(p) }
 
     /// True if a request of `p` at `time` would get no answer for now.
-    func isAway(_ p: Int, at time: Int64) -> Bool { onNFS && server.isAway(p, at: time) }
+    func isAway(_ p: Int, at time: Int64) -> Bool { server.isAway(p, at: time) }
 
     /// The first time at or after `time` at which the volume of `p` answers. Mounts, unmounts and process starts wait
     /// for this. `ClusterSimulation.never` if it stays unavailable.
-    func usableAfter(_ p: Int, _ time: Int64) -> Int64 { onNFS ? server.usableAfter(p, time) : time }
+    func usableAfter(_ p: Int, _ time: Int64) -> Int64 { server.usableAfter(p, time) }
+
+    /// When an fsync on a local disk is done. Only fsyncs wait for a stalled disk: other writes go to the page cache.
+    private mutating func localSyncEnd(_ p: Int, at time: Int64) -> Int64 {
+        min(usableAfter(p, time) + disk.sync.sample(&rng[p]), ClusterSimulation.never)
+    }
 
     /// When a save of nodes.conf is done: open, write in place, [fsync], [ftruncate], close (clusterSaveConfig).
     ///
@@ -138,7 +147,7 @@ struct Storage {
     mutating func saveEnd(_ p: Int, bytes: Int, shrinks: Bool, fsync: Bool, at time: Int64, now: Int64) -> Int64 {
         guard onNFS else {
             var end = time + disk.save.sample(&rng[p])
-            if fsync { end += disk.sync.sample(&rng[p]) }
+            if fsync { end = localSyncEnd(p, at: end) }
             return end
         }
         var end = server.reply(to: .open, of: p, at: time, now: now, &rng[p])
@@ -151,9 +160,9 @@ struct Storage {
     mutating func replaceEnd(_ p: Int, bytes: Int, fsync: Bool, at time: Int64, now: Int64) -> Int64 {
         guard onNFS else {
             var end = time + disk.save.sample(&rng[p])
-            if fsync { end += disk.sync.sample(&rng[p]) }
+            if fsync { end = localSyncEnd(p, at: end) }
             end = renameEnd(p, at: end, now: now)
-            return fsync ? end + disk.sync.sample(&rng[p]) : end
+            return fsync ? localSyncEnd(p, at: end) : end
         }
         let openedAt = server.reply(to: .open, of: p, at: time, now: now, &rng[p])
         let closedAt = closeEnd(p, dirty: bytes, at: openedAt, now: now)
@@ -173,9 +182,9 @@ struct Storage {
     mutating func simulatedSyncEnd(_ p: Int, bytes: Int, at time: Int64, now: Int64) -> Int64 {
         syncCount &+= 1
         if onNFS { return flushEnd(p, bytes: bytes, at: time, now: now) }
-        let duration = disk.sync.sample(&rng[p])
-        localSyncTime &+= duration
-        return time + duration
+        let end: Int64 = localSyncEnd(p, at: time)
+        localSyncTime &+= end - time
+        return end
     }
 
     /// When the close of a file's last descriptor is done: dirty pages are flushed first (close-to-open).
@@ -214,7 +223,7 @@ struct Storage {
 
     /// When a small file, such as an RDB without data, has been written, synced and renamed into place.
     mutating func fileEnd(_ p: Int, bytes: Int, at time: Int64, now: Int64) -> Int64 {
-        guard onNFS else { return time + disk.save.sample(&rng[p]) + disk.sync.sample(&rng[p]) }
+        guard onNFS else { return localSyncEnd(p, at: time + disk.save.sample(&rng[p])) }
         let openedAt = server.reply(to: .open, of: p, at: time, now: now, &rng[p])
         let closedAt = closeEnd(p, dirty: bytes, at: openedAt, now: now)
         return renameEnd(p, at: closedAt, now: now)

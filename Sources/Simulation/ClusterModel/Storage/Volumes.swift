@@ -58,9 +58,9 @@ extension Storage {
 
     /// A starting server opens and locks nodes.conf.
     mutating func open(_ p: Int, by host: Int, at now: Int64) -> Opening {
-        guard onNFS else { return .opened }
         let usableAt = usableAfter(p, now)
         guard usableAt == now else { return .away(until: usableAt) }
+        guard onNFS else { return .opened }
         guard !volumes[p].isDamaged(at: now) else { return .damaged }
         let hasUnfencedWriter = volumes[p].lock.holderStillRuns
         switch volumes[p].lock.request(by: Int16(host), at: now, server.settings, &rng[p]) {

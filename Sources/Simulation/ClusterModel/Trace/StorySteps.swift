@@ -37,7 +37,7 @@ extension ClusterSimulation {
         case .stallDisk(_, let duration): "the disk stalls for \(targetNames)" + durationClause(duration)
         case .crashLoop: "\(targetNames) crashes, and fails at each start from now on"
         case .lagReplicas(_, let lag, let duration):
-            "the replicas among \(targetNames) are \(durationText(lag)) behind" + durationClause(duration)
+            "replication lags by \(durationText(lag))" + durationClause(duration)
         case .crashNode(let target, let duration):
             (losesPower(target, step) ?? "\(location(target)) loses power, with \(targetNames) on it")
                 + durationClause(duration)
