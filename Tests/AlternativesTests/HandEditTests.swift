@@ -46,6 +46,9 @@ struct HandEditTests {
     private static func inPod(_ line: String) -> Edit {
         Edit(pods, "      containers:", "      \(line)\n      containers:")
     }
+    private static func liveness(_ handler: String) -> Edit {
+        Edit(pods, "readinessProbe:", "livenessProbe: {\(handler)}\n          readinessProbe:")
+    }
     private static func driver(_ name: String) -> Edit {
         Edit("kubernetes/storage.yaml", "driver.longhorn.io", "\(name)\nvolumeBindingMode: WaitForFirstConsumer")
     }
@@ -109,6 +112,8 @@ struct HandEditTests {
         Case(
             "pdb=none", on: "valkey-three-zones",
             [Edit("kubernetes/valkey.yaml", "kind: PodDisruptionBudget", "kind: Unused")]),
+        Case("liveness=tcp", [liveness("tcpSocket: {port: 6379}")]),
+        Case("liveness=pong", [liveness("exec: {command: [sh, -c, redis-cli ping | grep -q PONG]}")]),
         Case("grace-period=2m", [inPod("terminationGracePeriodSeconds: 120")]),
         Case("nfs-latency=20ms", on: reference, [Edit(environment, "constant: 200us", "constant: 20ms")]),
         Case("network-latency=5ms", [Edit(environment, "  cluster:", "  network: {betweenHosts: 5ms}\n  cluster:")]),

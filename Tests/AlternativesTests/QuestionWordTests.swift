@@ -44,6 +44,12 @@ struct QuestionWordTests {
         ("cut between redis-app-0 and redis-app-3", "cut-link from=redis-app-0 to=redis-app-3"),
         ("cut-link between=redis-app-0,redis-app-3", "cut-link from=redis-app-0 to=redis-app-3"),
         ("kill-master kill-replica shard=same", "kill-master then kill-replica shard=same"),
+        ("replicas are 30s behind", "replication-lag by=30s"), ("a master and its replica die", "kill-shard"),
+        ("replication-lag=30s kill-master", "replication-lag by=30s then kill-master"),
+        ("drain replica lag 5s", "replication-lag by=5s then drain"), ("disk hangs for 10s", "disk-stall for=10s"),
+        ("prestop=failover rolling-restart", "hook | rolling-restart"), ("no liveness probe", "liveness=none"),
+        ("a node goes down", "lose-worker"), ("two masters die", "kill-master count=2"),
+        ("add a replica", "replicas=2"),
     ])
     func understood(line: String, expected: String) throws {
         #expect(try meaning(of: line) == expected)
@@ -79,6 +85,16 @@ struct QuestionWordTests {
         ("packet-corruption=1%", "packet-loss=1%"), ("block-bus", "cut-worker only=bus"),
     ])
     func aNearMissLeadsToTheNetworkFault(line: String, corrected: String) {
+        let error = #expect(throws: QuestionError.self) { try meaning(of: line) }
+        #expect(error?.correctedWords.joined(separator: " ") == corrected)
+    }
+
+    @Test(arguments: [
+        ("kill-master during drain", "drain then kill-master after=5s"), ("slow nfs drain", "nfs-latency=50ms drain"),
+        ("drain then timeout=2s kill-master", "drain timeout=2s then kill-master"), ("prestop=sleep drain", ""),
+        ("bananas=3 drain", ""), ("drain then dns-outage", ""), ("traffic=2x writes=5 drain", ""),
+    ])
+    func aHintKeepsTheWholeQuestionOrIsLeftOut(line: String, corrected: String) {
         let error = #expect(throws: QuestionError.self) { try meaning(of: line) }
         #expect(error?.correctedWords.joined(separator: " ") == corrected)
     }

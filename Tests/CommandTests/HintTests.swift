@@ -30,6 +30,7 @@ struct HintTests {
         ("M timeout=2s", "what-if M timeout=2s"),
         ("run M nfs-stall for=1min", "what-if M nfs-stall for=1min"),
         ("run M pdb drain", "what-if M pdb drain"),
+        ("run M reboot-worker", "what-if M reboot-worker"),
     ]
 
     private func words(_ line: String) -> [String] {
@@ -55,6 +56,15 @@ struct HintTests {
     func anUnknownWordIsNotPassedOn(line: String) throws {
         let result = try Tool.run(words(line))
         #expect(result.status == 64 && !result.errors.contains("rehearse run models"), "\(result.errors)")
+    }
+
+    @Test(arguments: [
+        ("127.0.0.1:7000", "overview my-cluster"), ("what-if 127.0.0.1:7000 drain", "what-if my-cluster drain"),
+        ("capacity 127.0.0.1:7000 --in 6months", "capacity my-cluster --in 6months"),
+    ])
+    func anAddressLeadsToImport(typed: String, meant: String) throws {
+        let errors: String = try Tool.run(words(typed)).errors
+        #expect(errors.contains("rehearse import 127.0.0.1:7000 -o my-cluster && rehearse \(meant)\n"), "\(errors)")
     }
 
     /// A command ends with its line or sentence. One without arguments is meant for the same cluster.

@@ -96,16 +96,32 @@ struct WhatIfTests {
 
     @Test(arguments: [
         "latency=20ms", "timeout=2", "memory=4", "workers=0", "workers=1e99x", "storage=locale", "version=3", "pods=8",
-        "appendfsync=sometimes", "drain node=node9", "for=10m", "then", "bananas", "maxmemory=2x", "workers=1..40",
-        "timeout=2s timeout=3s", "count=9", "pod=x", "nfs-stall for=10", "lose-half-zone", "workers=2 zones=3",
-        "requirepass=hunter2", "then dns-outage for=5min", "timeout=2 memory=4", "environment.nope=1", "workers",
+        "appendfsync=sometimes", "drain node=node9", "for=10m", "then", "maxmemory=2x",
+        "timeout=2s timeout=3s", "count=9", "pod=x", "nfs-stall for=10", "workers=2 zones=3",
+        "timeout=2 memory=4", "workers",
     ])
     func theCorrectedCommandRuns(mistake: String) throws {
         let wrong = try ask("kill-master \(mistake)")
-        #expect(wrong.status == 64 && wrong.output.isEmpty && !wrong.errors.contains("hunter2"))
+        #expect(wrong.status == 64 && wrong.output.isEmpty)
         let hint = try #require(wrong.errors.firstMatch(of: /Try: rehearse (?<arguments>.*)/))
         let corrected = try Tool.shell("\"$REHEARSE\" \(hint.arguments) --runs 1")
         #expect(corrected.status == 0, "\(wrong.errors)\(corrected.errors)")
+    }
+
+    @Test(arguments: [
+        "bananas", "workers=1..40", "lose-half-zone", "requirepass=hunter2", "then dns-outage for=5min",
+        "environment.nope=1", "timeout=2 bananas",
+    ])
+    func aQuestionIsNotSuggestedWithoutItsWrongWord(mistake: String) throws {
+        let wrong = try ask("kill-master \(mistake)")
+        #expect(wrong.status == 64 && !wrong.errors.contains("hunter2"))
+        #expect(wrong.errors.hasSuffix("Try: rehearse help what-if\n"), "\(wrong.errors)")
+    }
+
+    @Test func aHostTakesTimeToBoot() throws {
+        let result = try ask("reboot-worker", of: "models/two-hosts", runs: 2)
+        let text: String = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        #expect(text.contains("a boot takes 45 s") && text.contains(/writes .*for [45]\d s/.ignoresCase()), "\(text)")
     }
 
     @Test func writesThePlanOfDiff() throws {

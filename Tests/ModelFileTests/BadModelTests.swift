@@ -187,7 +187,7 @@ struct BadModelTests {
                 + "add one of delete, kill, "
                 + "terminate, freeze, crash, cut, partition, nfs, link, failover, loseVolume, rollout, drain, "
                 + "uncordon, preStop, create, replicate, forget, reset, meet, moveSlots, outOfMemory, outOfService, "
-                + "rollingRestart, fillDisk, upgrade, shutdown"),
+                + "rollingRestart, fillDisk, upgrade, shutdown, stallDisk, crashLoop, lag"),
         BadModel(
             "two verbs", "six-processes", "scenarios/kill-master.yaml", "      kill: {role: master}",
             "      kill: {role: master}\n      freeze: {role: replica}",
@@ -219,7 +219,7 @@ struct BadModelTests {
             "nfs: {kind: stall}",
             "scenarios/kill-master.yaml:9:7: nfs in a model without NFS: its data is on local disks; write "
                 + "storage: nfs in "
-                + "environment.yaml, or use volumes with nfs"),
+                + "environment.yaml, or use volumes with nfs; for a disk, write stallDisk"),
         BadModel(
             "ten years", "six-processes", "scenarios/freeze-master.yaml", "default: forever", "default: 3653d",
             "scenarios/freeze-master.yaml:8:36: \"3653d\" as for: that is ten years or more; write a shorter time, or "

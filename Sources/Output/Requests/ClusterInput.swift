@@ -129,6 +129,9 @@ package struct ClusterInput: Sendable {
     /// The scenario of that name, or the default one.
     package func scenario(_ name: String?, of loaded: LoadedModel) throws -> Scenario {
         let scenario = try loaded.scenario(named: name ?? loaded.firstScenario, overrides: overrides)
+        if let name, !loaded.scenarioNames.contains(name) {
+            host.report("note: for this cluster, \(name) means \(scenario.name)")
+        }
         if let warning = scenario.horizonWarning { host.report("warning: \(warning)") }
         return scenario
     }

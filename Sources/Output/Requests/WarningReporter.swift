@@ -7,6 +7,7 @@ import ModelSources
 package import SavedText
 import Scenarios
 import Survival
+import SystemModel
 
 /// Reads models, and reports their warnings: each one once, however many alternatives share it.
 package struct WarningReporter {
@@ -42,7 +43,10 @@ package struct WarningReporter {
     ) throws -> LoadedModel {
         var loaded = try read(input).withLayout(forScenario: scenario)
         try loaded.refuseIfTooLarge()
-        if scenario.flatMap(FaultKind.init)?.needsWrites == true { loaded = loaded.withWrites }
+        let needsWrites: Bool? = scenario.flatMap { name in
+            FaultKind(rawValue: name)?.needsWrites ?? (try? loaded.scenario(named: name))?.needsWrites
+        }
+        if needsWrites == true { loaded = loaded.withWrites }
         warn(loaded.warnings)
         warn(UnschedulablePods.warnings(of: loaded.model, path: input.forReader.location))
         if !input.overrides.isEmpty { warnOfProblems(of: loaded, in: input) }

@@ -111,6 +111,14 @@ package struct Word: Sendable {
                 ["none", "1", "2"], parse: { text, _ in BudgetText.parse(text) }, today: { BudgetText.of($0) },
                 edit: { try $0.setDisruptionBudget($1) })),
         Word(
+            "liveness", example: "tcp", label: "liveness probe", aliases: ["liveness-probe", "liveness-check"],
+            .choice(
+                LivenessCheck.allCases.map(\.rawValue), parse: { text, _ in LivenessCheck(spelled: text)?.rawValue },
+                today: { LivenessCheck.text(of: $0.model) },
+                edit: { draft, text in
+                    if let check = LivenessCheck(rawValue: text) { try draft.setLiveness(check) }
+                })),
+        Word(
             "grace-period", example: "60s", label: "termination grace period",
             aliases: ["grace", "termination-grace-period", "termination-grace-period-seconds"], bareUnit: 1e9,
             .amount(.duration, 0...3600e9, today: { $0.model.gracePeriod }, edit: { try $0.setGracePeriod($1) })),

@@ -46,7 +46,8 @@ struct WhatIfCommand: ParsableCommand {
 
             An event narrows the answer, and takes for=10min, node=NAME, zone=NAME, pod=NAME or count=2. The word then \
             chains events, and after=20s gives the time between their starts. In a chain, shard=same or \
-            shard=other picks the victim's shard. slow-command=8s blocks a master for that long.
+            shard=other picks the victim's shard. slow-command=8s blocks a master for that long. With \
+            replication-lag=30s, the other events happen while the replicas are that far behind.
 
             NETWORK FAULTS
             \(line("packet-loss=5%", "a worker loses packets in both directions"))
@@ -141,12 +142,9 @@ struct WhatIfCommand: ParsableCommand {
         } catch let error as QuestionError {
             let message = "\(YAMLNode.shortened(Self.withoutSecret(error.word))): \(error.reason)"
             Phrase.lines(of: message, width: min(100, Console.width)).forEach(Console.error)
-            let corrected = survey.corrected(after: error).filter { Self.withoutSecret($0) == $0 }
-            // If the suggestion drops some words, it drops the options too: --fail-on or --patch would otherwise
-            // act on only a part of what the user asked for.
-            if corrected.count < words.count { survey.arguments = [] }
-            // Without any of the words, the command would answer another question.
-            Console.error("Try: \(corrected.isEmpty ? "rehearse help what-if" : survey.command(corrected))")
+            let corrected: [String] = survey.corrected(after: error)
+            let canSuggest: Bool = !corrected.isEmpty && corrected.allSatisfy { Self.withoutSecret($0) == $0 }
+            Console.error("Try: \(canSuggest ? survey.command(corrected) : "rehearse help what-if")")
             throw ExitCode.validationFailure
         } catch is Interrupted {
             Console.error("interrupted before all alternatives were simulated: there is nothing to compare")

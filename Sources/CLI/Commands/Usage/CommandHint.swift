@@ -18,6 +18,26 @@ struct CommandHint: CustomStringConvertible {
         command = CommandText.of(name, arguments, [])
     }
 
+    /// A hint for a server's address in the place of the cluster's files.
+    private init?(importingFor command: any ParsableCommand.Type, _ arguments: [String]) {
+        let positionals: [String] = TypedArguments(arguments, of: command).positionals
+        let addresses: [String] = Array(positionals.prefix(while: Self.isAddress))
+        let isLive: Bool = command == CompareCommand.self || command == WatchCommand.self
+        guard !addresses.isEmpty, !isLive, Self.takes("--set", command) else { return nil }
+        let folder: String = "my-cluster"
+        var rest: [String] = arguments
+        for address in addresses { if let index = rest.firstIndex(of: address) { rest.remove(at: index) } }
+        let servers: [String] = addresses.map { String($0.trimmingPrefix("redis://")) }
+        purpose = "import a live cluster first"
+        self.command =
+            CommandText.of("import", servers + ["-o", folder], []) + " && "
+            + CommandText.of(command._commandName, [folder] + rest, [])
+    }
+
+    private static func isAddress(_ word: String) -> Bool {
+        word.wholeMatch(of: /(redis:\/\/)?([\w.-]+|\[[\da-fA-F:.]+\]):\d{2,5}/) != nil && !TypedQuestion.isInput(word)
+    }
+
     private static let whatIf = "what-if"
     /// Words that people type for `run`.
     private static let synonymsOfRun = ["simulate", "sim", "forecast", "inject", "test", "try"]
@@ -28,6 +48,7 @@ struct CommandHint: CustomStringConvertible {
             let arguments = Array(rest.drop { $0 == "if" })
             return CommandHint("write it with a hyphen", whatIf, arguments.isEmpty ? ["--help"] : arguments)
         }
+        if let hint = CommandHint(importingFor: OverviewCommand.self, [word] + rest) { return hint }
         guard let question = TypedQuestion(TypedArguments(rest, of: OverviewCommand.self)) else { return nil }
         if synonymsOfRun.contains(word) {
             return simulating(question.words, question) ?? simulating([], question)
@@ -53,10 +74,10 @@ struct CommandHint: CustomStringConvertible {
     /// A hint for a valid command that has refused its positional arguments, as in `rehearse CLUSTER check` or
     /// `rehearse capacity CLUSTER demand.keys=2M`.
     static func correcting(_ commandLine: [String]) -> CommandHint? {
-        guard let name = commandLine.first, name != whatIf, let command = Rehearse.command(named: name) else {
-            return nil
-        }
+        guard let name = commandLine.first, let command = Rehearse.command(named: name) else { return nil }
         let rest = Array(commandLine.dropFirst())
+        if let hint = CommandHint(importingFor: command, rest) { return hint }
+        guard name != whatIf else { return nil }
         let typed = TypedArguments(rest, of: command)
         guard !typed.positionals.allSatisfy(TypedQuestion.isInput), takes("--set", command),
             let question = TypedQuestion(typed), let firstWord = question.words.first
@@ -81,7 +102,9 @@ struct CommandHint: CustomStringConvertible {
             return CommandHint(
                 "a setting needs --set", name, question.files + settings + typed.options.flatMap(\.words))
         }
-        return simulating(question.words, question)
+        if let hint = simulating(question.words, question) { return hint }
+        guard question.namesEventOfWhatIf else { return nil }
+        return CommandHint("to simulate that event", whatIf, question.files + question.words + question.options)
     }
 
     /// Whether the command declares the option. A command reads a cluster if it takes `--set`.

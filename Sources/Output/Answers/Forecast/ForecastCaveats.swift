@@ -8,7 +8,8 @@ import Wording
 /// Explanations of a forecast that answers another question than the user may expect.
 extension ForecastReport {
     var caveats: [String]? {
-        let sentences = [verdict?.caveat, emptyWorkers, clientsOfCut].compactMap(\.self) + stepsNotSimulated
+        let lag: [String] = ReplicationLagText(scenario, in: model)?.sentences ?? []
+        let sentences = [verdict?.caveat, emptyWorkers, clientsOfCut].compactMap(\.self) + lag + stepsNotSimulated
         return sentences.isEmpty ? nil : sentences
     }
 

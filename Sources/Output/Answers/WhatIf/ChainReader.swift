@@ -1,6 +1,8 @@
 import Alternatives
 import Assessment
+import DiscreteEvent
 import ModelFile
+import RedisCluster
 import Requests
 import SavedText
 import Scenarios
@@ -27,6 +29,11 @@ struct ChainReader {
     private static let defaultDelay: Double = 30e9
     /// The longest duration or delay, in ns. Servers that can't reach each other keep the simulation busy.
     private static let longestTime: Double = 24 * 3600e9
+    /// The events that mean the same in a cluster without NFS, or without Kubernetes.
+    private static let counterparts: [String: String] = [
+        "nfs-stall": "disk-stall", "delete-master": "kill-master", "delete-replica": "kill-replica",
+        "lose-pod": "kill-master",
+    ]
     /// The largest value of an event's `count` parameter.
     private static let maxCount: Int = 16
 
@@ -57,16 +64,17 @@ struct ChainReader {
                 case nil: nil
                 }
             if index > 0 {
-                startNanoseconds += Int64(try event["after"].map(duration) ?? Self.defaultDelay)
-                if event["after"] == nil { assumptions.append("the events begin 30 s apart") }
+                // A lag is there at once, so the next event need not wait for it.
+                let delay: Double = chain[index - 1].name == AskedEvent.replicationLag ? 0 : Self.defaultDelay
+                startNanoseconds += Int64(try event["after"].map(duration) ?? delay)
+                if event["after"] == nil, delay > 0 { assumptions.append("the events begin 30 s apart") }
                 event.parameters.removeAll { ["after", "shard"].contains($0.name) }
             }
             for part in try scenarios(of: event, hitting: victim, avoiding: &usedPlaces) {
                 assumptions += part.networkAssumptions(in: loaded.model)
                 guard chain.count == 1 || victim != nil || !part.timeline.contains(where: \.action.refersToStep) else {
                     throw question.error(
-                        at: event.positions, "its steps refer to each other, so it can't be chained",
-                        use: ["kill-master"])
+                        at: event.positions, "its steps refer to each other, so it can't be chained")
                 }
                 combined.timeline += part.timeline.map {
                     Scenario.Step(at: startNanoseconds + $0.at, action: $0.action)
@@ -78,7 +86,12 @@ struct ChainReader {
         let laidOutModel = chain.reduce(loaded) { model, event in
             model.withLayout(forScenario: event.derived?.scenario ?? event.name)
         }
-        return .scenario(combined, on: laidOutModel.model)
+        let model: SystemModel = combined.needsWrites ? laidOutModel.withWrites.model : laidOutModel.model
+        if model.environment.load != loaded.model.environment.load {
+            assumptions.append(
+                "each master takes \(Int(model.environment.load)) writes a second (writes=N sets the total)")
+        }
+        return .scenario(combined, on: model)
     }
 
     /// Nil unless the overview has the same event, whose runs can then be used.
@@ -102,9 +115,11 @@ struct ChainReader {
     private func duration(_ parameter: AskedEvent.Parameter) throws(QuestionError) -> Double {
         guard let time = AmountUnit.duration.parse(parameter.value), time <= Self.longestTime else {
             let example = UInt16(parameter.value).map { "\($0)s" } ?? "10min"
+            // In a form such as `replication-lag=30`, the event and its parameter are one word.
+            let name: String =
+                question.chains.joined().first { $0.position == parameter.position }?.name ?? parameter.name
             throw question.error(
-                at: parameter.position, "expected a duration with its unit, up to 24h",
-                use: ["\(parameter.name)=\(example)"])
+                at: parameter.position, "expected a duration with its unit, up to 24h", use: ["\(name)=\(example)"])
         }
         return time
     }
@@ -115,14 +130,22 @@ struct ChainReader {
     private func template(of event: AskedEvent) throws(QuestionError) -> Scenario {
         var name = event.derived?.scenario ?? event.name
         if state.kubernetes == nil { name.replace("-worker", with: "-host") }
-        if event.derived?.hitsReplicas == true, !loaded.model.shape.isReplicated {
-            throw question.error(at: event.position, "the cluster has no replicas", use: [name])
+        let needsReplicas: Bool = event.derived?.hitsReplicas == true || name == AskedEvent.replicationLag
+        if needsReplicas, !loaded.model.shape.isReplicated {
+            throw question.error(at: event.position, "the cluster has no replicas", adding: "replicas=1")
         }
         do { return try loaded.scenario(named: name) } catch {
             let exists = loaded.scenarioNames.contains(name)
             let reason = exists ? "\(error)" : "the cluster has no such event: \(error.diagnostics[0].why)"
-            let needsNetwork: Bool = event.cutsWorker && loaded.scenarioNames.contains("cut-link")
-            throw question.error(at: event.positions, reason, use: [needsNetwork ? "cut-link" : loaded.firstScenario])
+            if name == "lose-zone" { throw question.error(at: event.position, reason, adding: "zones=3") }
+            if name == "lose-nfs" { throw question.error(at: event.position, reason, adding: "storage=nfs") }
+            if event.cutsWorker { throw question.error(at: event.position, reason, adding: "workers=3") }
+            guard !exists, let other = Self.counterparts[event.name] else {
+                throw question.error(at: event.position, reason)
+            }
+            var counterpart: AskedEvent = event
+            counterpart.name = other
+            throw question.error(at: event.positions, reason, use: counterpart.words)
         }
     }
 
@@ -138,7 +161,7 @@ struct ChainReader {
         let extras: [String] = template.extraParameters
         let cutsPod: Bool = template.isOneCut && extras.contains("pod") && event["pod"] != nil
         let placeParameter = cutsPod ? nil : template.placeParameter
-        let overrides: [String] = try overrides(of: event, template)
+        let overrides: [String] = try overrides(of: event, template) + bootOverride(of: event)
         let count = extras.contains("count") ? try count(of: event) : 1
         // Several workers or zones need a scenario each. Several servers are one target of a single scenario.
         let scenarioCount = placeParameter == nil ? 1 : count
@@ -162,7 +185,7 @@ struct ChainReader {
             }
             var scenario: Scenario
             do { scenario = try loaded.scenario(named: template.name, overrides: scenarioOverrides) } catch {
-                throw question.error(at: event.positions, error.diagnostics[0].why, use: [event.name])
+                throw question.error(at: event.positions, error.diagnostics[0].why)
             }
             if template.hitsOneServer || cutsPod {
                 let target: Target? = try target(of: event, count: count, extras: extras)
@@ -184,6 +207,20 @@ struct ChainReader {
         return scenarios
     }
 
+    /// States the boot time of a reboot. The simulation adds it only to the outage of a Kubernetes worker, so a host
+    /// gets it as the duration.
+    private mutating func bootOverride(of event: AskedEvent) -> [String] {
+        guard event.derived == .rebootWorker else { return [] }
+        let seconds = Int(max(1, (loaded.model.environment.kubernetes.reboot.quantile(0.5) / 1e9).rounded()))
+        if state.kubernetes != nil {
+            assumptions.append("a boot takes about \(seconds) s (environment.kubernetesTimings.reboot)")
+        } else if event["for"] == nil {
+            assumptions.append("a boot takes \(seconds) s (for=2min sets another time)")
+            return ["scenario.for=\(seconds)s"]
+        }
+        return []
+    }
+
     /// Records the choices that were made for the user.
     private mutating func recordAssumptions(_ event: AskedEvent, _ template: Scenario, victims: [String]) {
         if !victims.isEmpty {
@@ -191,8 +228,15 @@ struct ChainReader {
             assumptions.append("\(event.name) hits \(Phrase.list(victims))\(remark)")
         }
         if let explanation = event.derived?.explanation { assumptions.append(explanation) }
+        if case .stallDisk? = template.timeline.first?.action {
+            let conf: RedisConf = loaded.model.conf
+            let isSynced: Bool = conf.appendOnly && conf.appendFsync != .no
+            assumptions.append(
+                isSynced ? "writes wait for the AOF's fsync" : "no AOF is synced, so writes need no disk")
+        }
         let defaults: [String] = template.parameters.filter { parameter in
-            ["loss", "down", "up", "from", "to"].contains(parameter.name) && event[parameter.name] == nil
+            ["loss", "down", "up", "from", "to", "by", "servers"].contains(parameter.name)
+                && event[parameter.name] == nil
         }.map { "\($0.name)=\($0.value)" }
         if !defaults.isEmpty { assumptions.append("\(event.name) has \(Phrase.list(defaults))") }
         // A scenario's question begins with a sentence on what happens. The answer describes a network fault itself.
@@ -265,9 +309,7 @@ struct ChainReader {
                     use: [other, "\(parameter.name)=\(parameter.value)"])
             }
             let accepted = names.isEmpty ? "no parameters" : "only \(Phrase.list(names))"
-            // In a form such as `drain=10min`, the event and its parameter are one word.
-            let replacement = parameter.position == event.position ? [event.name] : []
-            throw question.error(at: parameter.position, "\(event.name) takes \(accepted)", use: replacement)
+            throw question.error(at: parameter.position, "\(event.name) takes \(accepted)")
         }
         let endless = ["forever", "never"]
         let takesDuration =
@@ -308,8 +350,7 @@ struct ChainReader {
         // If the scheduler places the pods, the scenario's own choice is the best.
         let worst = state.situations.isKnown ? unused.max { harm($0) < harm($1) } : unused.first
         guard let name = worst else {
-            throw question.error(
-                at: event.positions, "no other \(kind) is left", use: [event.name, "\(kind)=\(defaultValue)"])
+            throw question.error(at: event.position, "no other \(kind) is left; \(kind)=NAME hits one again")
         }
         return name
     }

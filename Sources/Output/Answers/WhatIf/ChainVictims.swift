@@ -42,7 +42,9 @@ struct ChainVictims {
             try choose(event, at: index, by: relation, after: chain[index - 1])
         }
         let random: [Int] = chain.indices.filter { hitsOneServer[$0] && victims[$0] == nil && chain[$0]["pod"] == nil }
-        guard let last = random.last, last > 0 else { return }
+        guard let last = random.last, chain[..<last].contains(where: { $0.name != AskedEvent.replicationLag }) else {
+            return
+        }
         let advice: String = hitsOneServer[last - 1] ? "shard=same or shard=other" : "pod=NAME"
         assumptions.append(
             "victims are random, by the roles at the time, so \(chain[last].name) may hit a shard that was already hit "

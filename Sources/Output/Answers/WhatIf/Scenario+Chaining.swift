@@ -29,6 +29,8 @@ extension Action {
         case .deletePod(_, let grace): .deletePod(target, graceSeconds: grace)
         case .freeze(_, let duration): .freeze(target, duration: duration)
         case .fillDisk(_, let duration): .fillDisk(target, duration: duration)
+        case .stallDisk(_, let duration): .stallDisk(target, duration: duration)
+        case .crashLoop: .crashLoop(target)
         case .outOfMemory(_, let when, let duration, let restart):
             .outOfMemory(target, when, duration: duration, restartAfter: restart)
         default: nil

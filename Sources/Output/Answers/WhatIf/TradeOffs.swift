@@ -116,7 +116,8 @@ struct TradeOffs {
     /// The mean number of lost writes; nil without a write load. An event that a cluster does not always recover from
     /// has none, because lost writes are counted after recovery.
     private func lostWrites(in event: String, with other: WhatIfSide.Results) -> Figure? {
-        guard [today, other].contains(where: { $0.report.loaded.model.environment.load > 0 }) else { return nil }
+        let loads: [Double] = [today, other].compactMap { $0.events[event]?.assessment.model.environment.load }
+        guard loads.contains(where: { $0 > 0 }) else { return nil }
         func mean(_ side: WhatIfSide.Results) -> Estimate? {
             guard let runs = side.events[event]?.result.runs.map(\.outcome), !runs.contains(where: \.unservedAtHorizon)
             else { return nil }

@@ -61,7 +61,7 @@ package struct WhatIfSurvey {
     package func corrected(after first: QuestionError) -> [String] {
         var words = first.correctedWords
         let input = options.input.replacing(overrides: overviewSurvey.overrides(choosing: overviewSurvey.choices[0]))
-        for _ in 0..<Self.maxCorrections {
+        for _ in 0..<Self.maxCorrections where !words.isEmpty {
             do {
                 _ = try Self.read(words, about: input.read(), input)
                 return words
@@ -160,6 +160,7 @@ package struct WhatIfSurvey {
                 }
                 let consequences = Consequences(today: tradeOffs.today, alternative: results)
                 add(consequences, of: alternative, question, to: &cluster)
+                cluster.notes?.insert(contentsOf: sides[index].lagNotes(with: results), at: 0)
                 headline = WhatIfHeadline(today: tradeOffs.today, alternative: results)
                 headline.hasSaferRoles = alternative.hasSaferRoles && safeRoles == nil
                 if safeRoles != nil { cluster.alternative?.assumptions.append(Self.repairedRolesAssumption) }

@@ -16,7 +16,8 @@ package struct AskedEvent: Sendable {
     package var parameters: [Parameter] = []
 
     /// The event as it would be typed.
-    package var text: String { ([name] + parameters.map { "\($0.name)=\($0.value)" }).joined(separator: " ") }
+    package var words: [String] { [name] + parameters.map { "\($0.name)=\($0.value)" } }
+    package var text: String { words.joined(separator: " ") }
 
     /// The positions of all its words.
     package var positions: [Int] { [position] + parameters.map(\.position) }
@@ -29,22 +30,28 @@ package struct AskedEvent: Sendable {
     package static let usual: [String] =
         FaultKind.allCases.map(\.rawValue) + DerivedEvent.allCases.map(\.rawValue)
         + ["kill-shard", "cut-worker", "packet-loss", "flap", "cut-link", "lose-power", "full-disk", "lose-pod"]
+        + ["disk-stall", replicationLag]
+
+    /// The event that is a state in which other events happen.
+    package static let replicationLag: String = "replication-lag"
 
     /// Synonyms of the events: a noun and a verb in either order, such as `node-failure` or `crash-master`. An empty
     /// string lets the other word stand alone. The first match wins.
     private static let phrases: [(nouns: [String], verbs: [String], event: String)] = {
         let failures = [
             "lose", "loss", "lost", "kill", "killed", "crash", "crashes", "die", "dies", "death", "fail",
-            "fails", "failure", "down", "outage",
+            "fails", "failure", "down", "outage", "offline", "dead", "notready",
         ]
-        let hangs = ["freeze", "freezes", "hang", "hangs", "stall", "stalls", "pause"]
-        let deletions = ["delete", "deleted", "restart", "evict"]
+        let hangs = ["freeze", "freezes", "hang", "hangs", "stall", "stalls", "pause", "frozen", "hung", "stuck"]
+        let deletions = [
+            "delete", "deleted", "restart", "evict", "deletion", "restarts", "restarted", "evicted", "eviction",
+        ]
         let cuts = ["cut", "partition", "isolate", "split"]
         let workers = ["worker", "workers", "node", "nodes", "host", "machine"]
-        let masters = ["master", "primary", "pod", "server"]
+        let masters = ["master", "primary", "pod", "server", "leader"]
         let replicas = ["replica", "slave"]
         return [
-            (workers, failures, "lose-worker"), (workers, ["drain", "maintenance"], "drain"),
+            (workers, failures, "lose-worker"), (workers, ["drain", "drained", "maintenance"], "drain"),
             (workers + ["kubernetes", "k8s"], ["upgrade", "patch"], "upgrade-workers"),
             (workers + ["network", "net", ""], cuts, "cut-worker"), (["zone", "az"], failures, "lose-zone"),
             (
@@ -56,6 +63,11 @@ package struct AskedEvent: Sendable {
             (["pod"], cuts, "cut-worker"),
             (["nfs", "nfsserver", "storage"], failures, "lose-nfs"),
             (["nfs", "nfsserver", "storage"], hangs, "nfs-stall"),
+            (["disk", "disks", "volume", "ebs", "io", "fsync"], hangs, "disk-stall"),
+            (
+                replicas + ["replicas", "replication", "repl"], ["lag", "lags", "lagging", "delay", "behind", "slow"],
+                replicationLag
+            ), ([""], ["lag"], replicationLag),
             (masters, failures, "kill-master"), (masters + [""], hangs, "freeze-master"),
             (masters, deletions, "delete-master"),
             (replicas, failures, "kill-replica"), (replicas, hangs, "freeze-replica"),
@@ -68,10 +80,11 @@ package struct AskedEvent: Sendable {
             (masters + [""], ["crashloop", "crashloopbackoff"], "lose-pod"),
             (masters, ["forcedelete"], "force-delete"), (["brain"], ["split"], "cut-worker"),
             (["command", "script"], ["slow"], "freeze-master"),
-            (["all", "allpods"], ["delete", "restart"], "restart-all"), (["power"], failures, "lose-power"),
-            (["disk", "volume"], ["full", "fill"], "full-disk"),
+            (["all", "allpods", "cluster"], ["delete", "restart"], "restart-all"), (["power"], failures, "lose-power"),
+            (["disk", "volume"], ["full", "fill", "fills"], "full-disk"),
             (["oom"], ["", "kill", "killed", "master"], "out-of-memory"),
-            (["spot"], ["", "reclaim"], "spot-interruption"),
+            (masters, ["oom", "oomkill", "oomkilled"], "out-of-memory"),
+            (["spot"], ["", "reclaim", "termination", "preemption"], "spot-interruption"),
             (["rollout", "rolling"], ["", "restart", "update"], "rolling-restart"), ([""], ["crash"], "kill-master"),
         ]
     }()

@@ -40,6 +40,8 @@ private struct QuestionParser {
     private static let parameterNames: [String: String] = [
         "for": "for", "duration": "for", "after": "after", "delay": "after", "count": "count", "pod": "pod",
     ]
+    /// The parameter that a number after one of these events sets.
+    private static let mainParameters: [String: String] = ["packet-loss": "loss", AskedEvent.replicationLag: "by"]
     /// Pairs of settings that set the same value, and so can't be combined.
     private static let overlaps: Set<Set<String>> = [
         ["traffic", "demand.reads"], ["traffic", "demand.writes"], ["traffic", "environment.load"],
@@ -58,7 +60,7 @@ private struct QuestionParser {
         if let parameter = parameter(named: name, value: value) {
             try read(AskedEvent.Parameter(position: position, name: parameter, value: value))
         } else if let event = event(named: name),
-            let parameter = parameter(withValue: value, of: event) ?? (event == "packet-loss" ? "loss" : nil)
+            let parameter = parameter(withValue: value, of: event) ?? Self.mainParameters[event]
         {
             // A short form, such as `drain=node1` or `packet-loss=5%`.
             add(AskedEvent(position: position, name: event))
@@ -79,8 +81,12 @@ private struct QuestionParser {
             let event = exampleEvent(taking: parameter.name)
             let word = question.words[parameter.position]
             throw question.error(
-                at: parameter.position, "it belongs to an event", use: event.map { [$0, word] } ?? ["kill-master"])
+                at: parameter.position, "it belongs to an event", use: event.map { [$0, word] } ?? [])
         }
+        if question.steps.map(\.traits.id) == ["failover"] {
+            question.hints.append("failover is a step of the plan. As an event, write manual-failover or kill-master.")
+        }
+        question.applyLagToOtherEvents()
         question.chains = try question.chains.map { $0.map(\.withLinkEnds) }.map(expanded).flatMap(\.self)
         return question
     }
@@ -145,7 +151,11 @@ private struct QuestionParser {
         } else if let name = parameter(withValue: word, of: latestEvent?.name) {
             try read(AskedEvent.Parameter(position: position, name: name, value: word))
         } else if case .word(let meant)? = SettingName.meanings(of: word, value: "").first {
-            throw question.error(at: position, "it needs a value", use: ["\(meant.name)=\(meant.example)"])
+            let example: String = "\(meant.name)=\(meant.example)"
+            guard word == meant.name else {
+                throw question.error(at: position, "write a change such as \(example), or an event such as kill-master")
+            }
+            throw question.error(at: position, "it needs a value", use: [example])
         } else if let meant = Self.uniqueCorrection(word, of: known) {
             try readBare(meant, at: position)
         } else {
@@ -153,24 +163,25 @@ private struct QuestionParser {
         }
     }
 
-    /// The error for an unknown word. The suggested question drops the word and its parameters, because guessing its
-    /// meaning could answer another question.
     private func unknownWord(_ word: String, at position: Int, known: [String]) -> QuestionError {
-        if let meant = NetworkWords.question(meantBy: word, value: nil) {
+        if let error = question.error(ofConjunctionAt: position) { return error }
+        if let meant = NetworkWords.question(meantBy: word, value: nil) ?? nearMiss(word, value: nil) {
             return question.error(at: position, meant.reason, use: meant.words)
         }
-        if word.count > 3, let fullName = known.first(where: { $0.hasPrefix(word) }) {
-            return question.error(at: position, "that is only the start of a name", use: [fullName])
-        }
-        let parameters = question.words.indices.dropFirst(position + 1).prefix { index in
-            let parts = question.words[index].split(separator: "=", omittingEmptySubsequences: false).map(String.init)
-            if parts.count == 1 { return parameter(withValue: parts[0]) != nil }
-            return parameter(named: parts[0], value: parts[1]) != nil
+        let fullNames: [String] = Set(known.filter { word.count > 3 && $0.hasPrefix(word) }).sorted()
+        if !fullNames.isEmpty {
+            return question.error(
+                at: position, "that is only the start of \(Phrase.list(fullNames, "or"))",
+                use: fullNames.count == 1 ? fullNames : [])
         }
         let events = Set(AskedEvent.usual + today.scenarioNames).sorted().joined(separator: ", ")
         return question.error(
-            at: [position] + parameters + [pendingThen].compactMap(\.self),
+            at: position,
             "that is no file, no step of the plan, and no event that Rehearse simulates. The events are \(events)")
+    }
+
+    private func nearMiss(_ name: String, value: String?) -> NearMiss.Hint? {
+        NearMiss.hint(for: name, value: value, in: today.model)
     }
 
     /// Starts a new chain, unless the event follows `then` or repeats the previous event.
@@ -232,6 +243,7 @@ private struct QuestionParser {
         if state.zones.contains(where: { $0.name == value }) { return "zone" }
         if state.servers.contains(where: { $0.id == value }) { return "pod" }
         if event == "packet-loss", Double(value) != nil { return "loss" }
+        if event == AskedEvent.replicationLag, value.first?.isNumber == true { return "by" }
         if AmountUnit.duration.parse(value) != nil { return "for" }
         if value.hasSuffix("%") { return "loss" }
         let isTraffic: Bool = PacketDrop.Traffic(rawValue: value) != nil
@@ -247,8 +259,7 @@ private struct QuestionParser {
                 guard chains.count * values.count <= WhatIfQuestion.maxAlternatives else {
                     throw question.error(
                         at: parameter.position,
-                        "at most \(WhatIfQuestion.maxAlternatives) combinations fit in one answer",
-                        use: ["\(parameter.name)=\(values[0])"])
+                        "at most \(WhatIfQuestion.maxAlternatives) combinations fit in one answer")
                 }
                 chains = chains.flatMap { original in
                     values.map { value in
@@ -291,7 +302,7 @@ private struct QuestionParser {
         if let pendingThen {
             throw question.error(
                 at: [pendingThen, position], "a change applies from the start, and can't follow an event",
-                use: [question.words[position]])
+                use: [question.words[position]] + (position == question.words.count - 1 ? [] : ["then"]))
         }
         var meanings = SettingName.meanings(of: typedName, value: values[0])
         if meanings.isEmpty, let meant = Self.uniqueCorrection(typedName, of: SettingName.known) {
@@ -300,7 +311,8 @@ private struct QuestionParser {
         guard let name = meanings.first else { throw unknownName(typedName, value, at: position) }
         guard meanings.count == 1 else {
             let choices = Phrase.list(meanings.prefix(5).map(\.text), "or")
-            throw question.error(at: position, "it may mean \(choices)", use: [suggestedWord(name, value)])
+            let likeliest: SettingName = meanings.first { !$0.text.contains("nfs") } ?? name
+            throw question.error(at: position, "it may mean \(choices)", use: [suggestedWord(likeliest, value)])
         }
         if let earlier = question.changes.first(where: { $0.name.text == name.text }) {
             let allValues = earlier.values + values.filter { !earlier.values.contains($0) }
@@ -316,7 +328,7 @@ private struct QuestionParser {
     }
 
     private func unknownName(_ name: String, _ value: String, at position: Int) -> QuestionError {
-        if let meant = NetworkWords.question(meantBy: name, value: value) {
+        if let meant = NetworkWords.question(meantBy: name, value: value) ?? nearMiss(name, value: value) {
             // After a cut, only the parameter is missing.
             let isAfterCut: Bool = latestEvent?.isNetworkFault == true && meant.words.count > 1
             return question.error(at: position, meant.reason, use: meant.words.suffix(isAfterCut ? 1 : 2))
@@ -365,9 +377,7 @@ private struct QuestionParser {
             return values.dropLast().map { $0 + last.unit } + values.suffix(1)
         } catch {
             let problem = error.diagnostics[0]
-            // Suggest the word with only its first value.
-            let first = question.words[position].replacing(/(,|\.\.).*/, with: "")
-            throw question.error(at: position, "\(problem.what): \(problem.why); \(problem.instead)", use: [first])
+            throw question.error(at: position, "\(problem.what): \(problem.why); \(problem.instead)")
         }
     }
 

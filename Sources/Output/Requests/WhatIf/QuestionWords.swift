@@ -11,14 +11,37 @@ struct QuestionWords {
     let scenarios: [String]
 
     private static let fillers: Set<String> = [
-        "and", "with", "a", "an", "the", "we", "to", "of", "on", "had", "have", "from", "between",
+        "and", "with", "we", "i", "to", "of", "on", "had", "have", "from", "between", "what", "if", "use", "set",
+        "switch", "move",
+    ]
+    /// Fillers that may also be between two words that belong together, as in `a worker goes down`.
+    private static let innerFillers: Set<String> = ["a", "an", "the", "my", "our", "is", "are", "go", "goes", "gets"]
+    private static let numbers: [String: String] = ["one": "1", "two": "2", "three": "3", "four": "4"]
+
+    /// Phrases with one meaning, by their letters.
+    private static let paraphrases: [String: String] = [
+        "addreplica": "replicas=+1", "removereplica": "replicas=-1", "noreplicas": "replicas=0",
+        "addshard": "shards=+1", "addmaster": "shards=+1", "scaleout": "shards=+1", "removeshard": "shards=-1",
+        "scalein": "shards=-1", "removenode": "workers=-1", "removeworker": "workers=-1", "addzone": "zones=+1",
+        "doubletraffic": "traffic=2x", "trafficdoubles": "traffic=2x", "doubledata": "data=2x",
+        "datadoubles": "data=2x", "doublememory": "memory=2x", "livenessprobe": "liveness",
+        "nolivenessprobe": "liveness=none", "prestop=failover": "hook", "prestophook=failover": "hook",
+        "hook=failover": "hook", "hook=prestop": "hook", "prestop=hook": "hook", "prestop=clusterfailover": "hook",
     ]
 
     func normalised(_ arguments: [String]) -> [String] {
-        var rest = arguments.flatMap(Self.parts)[...]
+        var rest = Self.plain(arguments.flatMap(Self.parts))[...]
         var words: [String] = []
         while var word = rest.popFirst() {
             if Self.fillers.contains(word.lowercased()) { continue }
+            // `upgrade to valkey 9`, and `add a pdb`
+            if word == "upgrade", rest.first == "to", rest.dropFirst().first?.first?.isLetter == true { continue }
+            if word == "add", let next = rest.first, Proposal.Kind(meantBy: next) != nil { continue }
+            if let event = Self.event(describedBy: [word] + rest.prefix(4)) {
+                words.append(event.word)
+                rest.removeFirst(event.length - 1)
+                continue
+            }
             if let counted = countedEvent([word] + rest.prefix(2)) {
                 words += counted
                 rest.removeFirst(2)
@@ -33,6 +56,25 @@ struct QuestionWords {
         return words
     }
 
+    /// The words without inner fillers, and with digits for numbers. A value stays as it is, as in `zone a`.
+    private static func plain(_ words: [String]) -> [String] {
+        zip([""] + words, words).compactMap { previous, word in
+            if previous.hasSuffix("=") || (word == "a" && previous.hasSuffix("zone")) { return word }
+            return innerFillers.contains(word.lowercased()) ? nil : numbers[word.lowercased()] ?? word
+        }
+    }
+
+    /// The event that the first words describe, and the number of those words; nil if they describe none.
+    private static func event(describedBy words: [String]) -> (word: String, length: Int)? {
+        if words.count >= 3, words[0].hasPrefix("replica"), startsLikeNumber(words[1]), words[2] == "behind" {
+            return ("\(AskedEvent.replicationLag)=\(words[1])", 3)
+        }
+        let shard = /(?:kill|lose) master and (?:its )?replicas?\b|master and (?:its )?replicas? (?:die|fail|crash)\b/
+        return words.joined(separator: " ").prefixMatch(of: shard).map {
+            ("kill-shard", min(words.count, $0.output.split(separator: " ").count))
+        }
+    }
+
     /// An event with its count, for `kill 2 masters` or `2 workers die`; nil for other words.
     private func countedEvent(_ words: [String]) -> [String]? {
         guard words.count == 3, let numberIndex = words.prefix(2).firstIndex(where: { Int($0) != nil }) else {
@@ -43,7 +85,7 @@ struct QuestionWords {
         // `3 workers drain` is a change and an event.
         if numberIndex == 0, AskedEvent.usual.contains(verb) { return nil }
         return AskedEvent.name(meantBy: verb + singularNoun, scenarios: scenarios).map {
-            [$0, "count=\(words[numberIndex])"]
+            words[numberIndex] == "1" ? [$0] : [$0, "count=\(words[numberIndex])"]
         }
     }
 
@@ -66,10 +108,17 @@ struct QuestionWords {
         if word.contains("=") { return Self.continuesValue(of: word, with: next) ? word + next : nil }
         // `kill master`
         if AskedEvent.name(meantBy: word + next, scenarios: scenarios) != nil { return "\(word)-\(next)" }
+        // `add replica`, or `add worker`
+        if Self.paraphrases[Names.letters(of: word + next)] != nil || Proposal.Kind(meantBy: word + next) != nil {
+            return "\(word)-\(next)"
+        }
         // `3 workers`
         if word.first?.isNumber == true, Self.isSetting(next, value: word) { return "\(next)=\(word)" }
-        if ["for", "after", "valkey", "redis"].contains(word), isValue { return "\(word)=\(next)" }
-        if ["no", "without"].contains(word) { return "no-\(next)" }
+        if ["for", "after", "by", "valkey", "redis"].contains(word), isValue { return "\(word)=\(next)" }
+        if word == "slow" || ["slow", "spike", "latency"].contains(next) && !Self.startsLikeNumber(word) {
+            return "\(word)-\(next)"
+        }
+        if ["no", "without", "disable"].contains(word) { return "no-\(next)" }
         // `local storage`, or `storage local`
         if Self.isChoice(word, of: next) { return "\(next)=\(word)" }
         if Self.isChoice(next, of: word) { return "\(word)=\(next)" }
@@ -100,6 +149,7 @@ struct QuestionWords {
     /// Short forms with one meaning: `valkey:9`, `no-pdb`, `hook=yes`, `event=drain`.
     private static func spelledOut(_ written: String) -> String {
         let word = written.replacing(/[,?]$/, with: "").replacing(/^(event|scenario|step|fix|with)=/, with: "")
+        if let meant = paraphrases[Names.letters(of: word)] { return meant }
         if word.wholeMatch(of: /valkey|(valkey|redis)[:=]?[\d.]+/) != nil {
             return "version=" + word.replacing("=", with: ":")
         }

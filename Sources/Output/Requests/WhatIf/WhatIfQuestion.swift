@@ -67,8 +67,9 @@ package struct WhatIfQuestion: Sendable {
             let maxValues = Self.maxAlternatives / alternatives.count
             guard change.values.count <= maxValues else {
                 throw error(
-                    at: change.position, "at most \(Self.maxAlternatives) alternatives fit in one answer",
-                    use: ["\(name)=\(change.values.prefix(maxValues).joined(separator: ","))"])
+                    at: change.position,
+                    "at most \(Self.maxAlternatives) alternatives fit in one answer, so give "
+                        + "up to \(maxValues) of these values at a time")
             }
             let settings = try change.values.map { value throws(QuestionError) in
                 do throws(SettingError) { return try Setting(change.name, value, for: today) } catch {
@@ -88,7 +89,7 @@ package struct WhatIfQuestion: Sendable {
         return alternatives
     }
 
-    /// - Parameter replacement: the words to write in place of the wrong one.
+    /// - Parameter replacement: the words to write in place of the wrong one; empty if none would mean the same.
     package func error(at position: Int, _ reason: String, use replacement: [String] = []) -> QuestionError {
         error(at: [position], reason, use: replacement)
     }
@@ -100,8 +101,19 @@ package struct WhatIfQuestion: Sendable {
         return QuestionError(word: words[position], reason: reason, correctedWords: order.map { words[$0] })
     }
 
-    /// - Parameter positions: the wrong word first, and then those that have no meaning without it.
+    /// The error for an event that can happen only after a change of the cluster.
+    package func error(at position: Int, _ reason: String, adding change: String) -> QuestionError {
+        let isContradicted: Bool = changes.contains { change.hasPrefix("\($0.name.text)=") }
+        return QuestionError(
+            word: words[position], reason: reason, correctedWords: isContradicted ? [] : [change] + words)
+    }
+
+    /// - Parameter positions: the wrong word first, and then the others that the replacement covers.
     package func error(at positions: [Int], _ reason: String, use replacement: [String] = []) -> QuestionError {
+        // Without the word, it would be another question.
+        guard !replacement.isEmpty else {
+            return QuestionError(word: words[positions[0]], reason: reason, correctedWords: [])
+        }
         let corrected = words.indices.flatMap { index -> [String] in
             if index == positions[0] { return replacement }
             return positions.contains(index) ? [] : [words[index]]
@@ -114,6 +126,6 @@ package struct WhatIfQuestion: Sendable {
 package struct QuestionError: Error {
     package let word: String
     package let reason: String
-    /// The whole question, without that mistake.
+    /// The whole question with that mistake corrected; empty if no correction keeps its meaning.
     package let correctedWords: [String]
 }
