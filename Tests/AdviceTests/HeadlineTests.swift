@@ -80,8 +80,7 @@ struct HeadlineTests {
         let remains = try #require(EndState(model, zone, runCount: [0, 1], effort))
         #expect(
             remains.sentence
-                == "Slots 0-5460 refuse writes until w1 or w4 is back: redis-0 and its only replica redis-4 "
-                + "were both in zone a.")
+                == "Slots 0-5460 refuse writes until w1 or w4 is back: zone a has redis-0 and its only replica.")
         #expect(remains.count == 2 && remains.same == 2)
     }
 
@@ -107,7 +106,7 @@ struct HeadlineTests {
         let remains = try #require(
             EndState(model, StandardFaults(model).scenario("lost", "", steps), runCount: [0], effort))
         #expect(
-            remains.sentence.hasPrefix("Slots 1000-5460 refuse writes: process 0 and its only replica process 3 were"))
+            remains.sentence.hasPrefix("Slots 1000-5460 refuse writes: process 0 and its only replica (process 3) are"))
         #expect(!remains.sentence.contains("likewise"), "\(remains.sentence)")
     }
 
@@ -169,7 +168,7 @@ struct HeadlineTests {
 extension EndState {
     /// Built from the given runs.
     fileprivate init?(_ model: SystemModel, _ scenario: Scenario, runCount numbers: [Int], _ effort: Effort) {
-        let reader = EndStateReader(model, scenario)
+        let reader = EndStateReader(model)
         let found = effort.map(model, scenario, numbers: numbers) { reader.sentence($0, $0.replicate($1)) }
         self.init(found ?? [])
     }

@@ -87,10 +87,17 @@ package final class Assessment: Sendable {
 
     /// The result of one fault or scenario, sampled like those of its kind.
     ///
-    /// - Parameter triesFullest: whether a dataset of unknown size is also tried with as much data as fits.
-    package func result(of fault: Fault, triesFullest: Bool = true) throws(Interrupted) -> FaultResult {
+    /// - Parameters:
+    ///   - triesFullest: whether a dataset of unknown size is also tried with as much data as fits.
+    ///   - suspects: the numbers of further runs to judge, because they ended badly in a larger sample.
+    package func result(of fault: Fault, triesFullest: Bool = true, suspects: [Int] = []) throws(Interrupted)
+        -> FaultResult
+    {
         let singleFaultClass = FaultClass(members: [fault], simulated: [fault])
-        let runs = try sample(singleFaultClass, of: fault.kind)
+        var runs = try sample(singleFaultClass, of: fault.kind)
+        for run in suspects.filter({ $0 >= runs.count }) {
+            runs.append(try store(of: fault.kind).faultRun(of: fault, run: run))
+        }
         return try triesFullest ? separateWithFullest(singleFaultClass, runs)[0] : separate(singleFaultClass, runs)[0]
     }
 
@@ -190,7 +197,7 @@ package final class Assessment: Sendable {
         case (_, nil): break
         case (_, let overload?) where overload.isCertain: simulated = .failed(.doesNotFit)
         case (.failed, _): break
-        case (.passed, _), (.tooClose, _), (.failsIfFull, _), (.mayNotFit, _): simulated = .mayNotFit
+        case (.passed, _), (.tooClose, _), (.unfinished, _), (.failsIfFull, _), (.mayNotFit, _): simulated = .mayNotFit
         }
         return Verdict.worst(of: faults.map { state.verdict(of: $0, simulated: simulated) })
             ?? .undecided(needs: [.moreRuns])
@@ -231,7 +238,7 @@ package final class Assessment: Sendable {
             for (member, simulated) in zip(faultClass.members, faultClass.simulated) {
                 let memberRuns = byFault[simulated] ?? []
                 let symptoms = Symptoms(
-                    hangs: memberRuns.allSatisfy { !$0.isDone },
+                    hangs: memberRuns.allSatisfy(\.hangs),
                     staysDown: memberRuns.allSatisfy { !$0.downtime.isFinite },
                     strandsPod: member.kind == .drain && memberRuns.allSatisfy { $0.outcome.missing.contains(.pod) })
                 let index = groups.firstIndex { $0.symptoms == symptoms } ?? groups.count
@@ -242,8 +249,7 @@ package final class Assessment: Sendable {
         }
         if groups.count < 2 { groups = [(Symptoms(), faultClass.members, runs)] }
         return groups.compactMap { group in
-            let simulated = group.runs.harm.map(SimulatedResult.failed) ?? .passed
-            return FaultResult(group.members, verdict(of: group.members, simulated), group.runs)
+            FaultResult(group.members, verdict(of: group.members, group.runs.result), group.runs)
         }
     }
 }

@@ -39,7 +39,7 @@ package struct FaultResult: Sendable {
     package var endless: Double { Double(downtime.unended) / Double(downtime.count) }
 
     /// No run of a drain or a rolling restart finished.
-    package var hangs: Bool { runs.allSatisfy { !$0.isDone } }
+    package var hangs: Bool { runs.allSatisfy(\.hangs) }
 
     /// The most shards that a run leaves without any of their keys.
     package var emptiedShards: Int { runs.map { Int($0.outcome[.shardsEmptied]) }.max() ?? 0 }
@@ -73,6 +73,11 @@ extension [FaultRun] {
     package var harm: Harm? {
         let found = Set(compactMap(\.harm))
         return Harm.allCases.first(where: found.contains)
+    }
+
+    var result: SimulatedResult {
+        if let harm { return .failed(harm) }
+        return contains(where: \.isUnfinished) ? .unfinished : .passed
     }
 }
 

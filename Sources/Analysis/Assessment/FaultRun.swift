@@ -9,6 +9,8 @@ package struct FaultRun: Sendable {
     package let outcome: Outcome
     /// False for a drain or a rolling restart that did not finish.
     package internal(set) var isDone: Bool = true
+    /// The cluster was still making progress when the run reached its longest time.
+    package internal(set) var isUnfinished: Bool = false
     /// The run went on until Kubernetes had nothing left to restart, so it shows what stays missing.
     package internal(set) var isFinal: Bool = true
     /// When every server was back in sync, ns after the fault; nil if that was not seen.
@@ -58,29 +60,19 @@ package struct FaultRun: Sendable {
 
     package var isRecovered: Bool { outcome.recovered && isDone }
 
+    package var hangs: Bool { !isDone && !isUnfinished }
+
+    /// Nil only if all slots accept writes, each shard has its keys, and no server is stuck.
     package var harm: Harm? {
-        outcome.harm(resyncFailure: resyncFailure, acceptsLostKeys: acceptsLostKeys, isDone: isDone)
+        if outcome.unservedAtHorizon { return outcome.obstacle.harm }
+        if outcome.missing.contains(.keys), !acceptsLostKeys { return .keysLost }
+        if resyncFailure != nil { return .resyncFails }
+        if hangs { return .hangs }
+        return outcome.recovered || isUnfinished ? nil : .noRecovery
     }
 }
 
 extension Outcome {
-    /// The harm of a run of any scenario, by the rules for the overview's events.
-    ///
-    /// - Parameter isDone: false for maintenance that did not finish.
-    package func harm(in model: SystemModel, isDone: Bool) -> Harm? {
-        harm(
-            resyncFailure: model.resyncFailure(after: self), acceptsLostKeys: model.evidence.acceptsLostKeys,
-            isDone: isDone)
-    }
-
-    fileprivate func harm(resyncFailure: ResyncFailure?, acceptsLostKeys: Bool, isDone: Bool) -> Harm? {
-        if unservedAtHorizon { return obstacle.harm }
-        if missing.contains(.keys), !acceptsLostKeys { return .keysLost }
-        if resyncFailure != nil { return .resyncFails }
-        if !isDone { return .hangs }
-        return recovered ? nil : .noRecovery
-    }
-
     /// The time in which some slot had no master that accepts writes, ns; infinite if that had not ended at the
     /// horizon.
     package var anySlotOutage: Double { unservedAtHorizon ? .infinity : Double(anySlotUnserved) }
@@ -97,7 +89,7 @@ extension Outcome.Obstacle {
         case .resyncLoop, .resyncKillsMaster, .resyncKillsReplica: .resyncFails
         case .tooFewReplicas, .diskFull, .refusesWrites, .stuckImport: .writesRefused
         case .none, .neverFormed, .filesLost, .podStuck, .storageAway, .busy, .addressesLost, .cutOff, .outOfMemory,
-            .awaitsNames, .stoppedByProbe, .notYet:
+            .awaitsNames, .stoppedByProbe, .notYet, .serverMissing:
             .noRecovery
         }
     }

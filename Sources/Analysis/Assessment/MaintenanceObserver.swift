@@ -24,6 +24,8 @@ package struct MaintenanceObserver: WorldObserver {
     private var endsAtResyncLoop = false
     /// The run goes on at least until then, ns.
     var earliestEnd: Int64 = 0
+    /// From this time on, only a server on its way back counts as a change, and one that keeps restarting does not, ns.
+    var deadline: Int64 = .max
 
     private struct PodView: Equatable {
         /// Changes whenever the pod's server stops or starts.
@@ -68,9 +70,9 @@ package struct MaintenanceObserver: WorldObserver {
         }
         for p in latest.indices where latest[p] != view(of: p) {
             latest[p] = view(of: p)
-            changedAt = time
+            if time < deadline { changedAt = time }
         }
-        if world.isStartingPod || (world.isMovingData && !world.isInResyncLoop) { changedAt = time }
+        if !world.isInLoop, world.hasReturningServer || (time < deadline && world.isMovingData) { changedAt = time }
         if doneAt == nil, isWorkDone(at: time, world) { doneAt = time }
         canStop = time >= earliestEnd && isOver(at: time, world)
         return time + SettlingObserver.interval
@@ -90,9 +92,10 @@ package struct MaintenanceObserver: WorldObserver {
 
     private func isOver(at time: Int64, _ world: ClusterSimulation) -> Bool {
         guard let stallTimeouts else { return doneAt != nil }
-        // A resync that keeps failing decides the verdict, so the run can end. It must end while writes are accepted,
-        // or its downtime would count as endless.
-        if world.isInResyncLoop, doneAt != nil || endsAtResyncLoop, !world.refusesWrites { return true }
+        // A server in a loop decides the verdict, so the run can end. It must end while writes are accepted, or its
+        // downtime would count as endless. A pod whose resyncs fail may still be Ready, and let the work go on.
+        let mayGoOn: Bool = doneAt == nil && !endsAtResyncLoop && world.isInResyncLoop
+        if world.isInLoop, !mayGoOn, !world.refusesWrites { return true }
         let timeSinceChange = time - changedAt
         guard let doneAt else { return timeSinceChange >= stallTimeouts.working }
         if time > doneAt, world.isSettled { return true }

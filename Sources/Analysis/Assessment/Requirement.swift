@@ -87,6 +87,7 @@ extension Assessment {
             if let harm = runs.harm { return (runs, .failed(harm)) }
             let late = runs.count { $0.downtime > limit }
             if Self.fails(late: late, of: runs.count) { return (runs, .failed(.tooSlow)) }
+            if runs.result == .unfinished { return (runs, .unfinished) }
             if Self.passes(late: late, of: runs.count) { return (runs, .passed) }
             // Runs of a large cluster are slow, so 100 of them suffice if all stay 10 % below the limit.
             if size.isLarge, runs.count >= 100, runs.allSatisfy({ $0.downtime < 0.9 * limit }) {

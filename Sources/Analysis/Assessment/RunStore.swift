@@ -92,9 +92,13 @@ private struct RunPlan: Sendable {
     private let stallTimeout: Int64
     /// No run ends before this time, ns.
     private let earliestEnd: Int64
+    /// Only a run that is making progress goes on after this time, ns.
+    private let deadline: Int64
 
     /// Kubernetes needs about eight minutes to replace a pod of a lost worker and move its disk, ns.
     private static let replacementTime: Int64 = 900_000_000_000
+    /// A run that is making progress at its deadline gets up to 12 hours more, and is then undecided, ns.
+    private static let overtime: Int64 = 12 * 3_600_000_000_000
 
     init(_ fault: Fault, _ model: SystemModel, endsAtResyncLoop: Bool) {
         self.fault = fault
@@ -127,7 +131,9 @@ private struct RunPlan: Sendable {
         } else {
             maintenance = nil
         }
-        scenario = standardFaults.scenario(of: fault, horizon: earliestEnd + horizon + model.longestRecoveryOfData)
+        horizon += earliestEnd + model.longestRecoveryOfData
+        scenario = standardFaults.scenario(of: fault, horizon: horizon + Self.overtime)
+        deadline = scenario.horizon - Self.overtime
     }
 
     func run(_ number: Int, in simulation: ClusterSimulation, waits: Bool) -> FaultRun {
@@ -136,12 +142,14 @@ private struct RunPlan: Sendable {
         if let maintenance {
             let goal = maintenance.goal
             var observer = maintenance.observer
+            observer.deadline = deadline
             // The observer's first poll records the pods before the maintenance begins.
             let outcome = simulation.replicate(number, observedBy: &observer, from: maintenance.start - 1)
             var result = FaultRun(fault, outcome, simulation, model, length: observer.lastPoll)
             // A later step of a scenario may take away a pod that the maintenance has replaced.
             let wasDone = !fault.isStandard && observer.doneAt != nil
             result.isDone = goal.replacesNoPod || wasDone || goal.isReached(outcome, simulation)
+            result.isUnfinished = !observer.canStop
             let end = observer.doneAt.map { $0 + simulation.skippedUpgradeTime }
             result.work = FaultRun.Work(
                 duration: end.map { Double($0 - maintenance.start) } ?? .infinity, hasEnded: observer.canStop,
@@ -150,9 +158,11 @@ private struct RunPlan: Sendable {
         }
         var observer = SettlingObserver(
             scenario, stallTimeout: stallTimeout, waitsForKubernetes: waits, earliestEnd: earliestEnd)
+        observer.deadline = deadline
         let outcome = simulation.replicate(number, observedBy: &observer, from: 0)
         var result = FaultRun(fault, outcome, simulation, model, length: observer.lastPoll)
         result.isFinal = waits || !simulation.mayRestartServers
+        result.isUnfinished = !observer.canStop
         result.restoredAt = observer.restoredAt
         result.changedLate = observer.hasChangedLate(outcome)
         return result

@@ -20,6 +20,9 @@ package struct SettlingObserver: WorldObserver {
     /// When every server was back in sync, ns.
     package private(set) var restoredAt: Int64?
 
+    /// From this time on, the run ends unless it is making progress, ns.
+    var deadline: Int64 = .max
+
     /// - Parameters:
     ///   - stallTimeout: the time after the last fault in which the protocol recovers if it can, ns.
     ///   - waitsForKubernetes: the run goes on while Kubernetes may still restart a server.
@@ -35,19 +38,23 @@ package struct SettlingObserver: WorldObserver {
     package mutating func observe(at time: Int64, _ world: ClusterSimulation) -> Int64? {
         lastPoll = time
         guard time >= firstPoll else { return firstPoll }
-        // A cluster whose resyncs keep failing never settles. The run ends at a moment when writes are accepted.
-        canStop = world.isInResyncLoop && !world.refusesWrites
+        // A cluster with a server in a loop never settles. The run ends at a moment when writes are accepted.
+        canStop = world.isInLoop && !world.refusesWrites
         if canStop { return nil }
-        if world.isMovingData { stuckAt = time + stallTimeout }
-        let isSettled = world.isSettled
+        let isReturning: Bool = world.hasReturningServer
+        // Before the deadline, a server that has failed to load its data gets further attempts too.
+        if isReturning || (time < deadline && world.isMovingData) { stuckAt = time + stallTimeout }
+        let isSettled = !isReturning && world.isSettled
         if isSettled, world.isHealthy { restoredAt = time }
         guard isSettled || time >= stuckAt else { return time + Self.interval }
         if downtimeWithoutWaiting == nil {
             downtimeWithoutWaiting = world.refusesWrites ? .infinity : Double(world.downtimeSoFar)
         }
         // A server that Kubernetes has started again needs time to rejoin.
-        let isRejoining = !isSettled && downtimeWithoutWaiting != nil && world.hasRestartedServer(within: stallTimeout)
-        canStop = !waitsForKubernetes || !(world.mayRestartServers || isRejoining)
+        let isRejoining = !isSettled && world.hasRestartedServer(within: stallTimeout)
+        // A run never fails for a missing server that Kubernetes would still have restarted.
+        let waits: Bool = waitsForKubernetes || !(isSettled || world.refusesWrites)
+        canStop = time >= deadline || !waits || !(world.mayRestartServers || isRejoining)
         return time + Self.interval
     }
 

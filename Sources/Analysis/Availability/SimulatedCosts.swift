@@ -170,7 +170,8 @@ package final class SimulatedCosts: EventCosts {
         cost.hangs = hangs
         // The fraction of runs in which writes resume, but a replica stays disconnected.
         cost.stranding =
-            Double(faultRuns.count { $0.isRecovered && $0.outcome.missing == .replica }) / Double(faultRuns.count)
+            Double(faultRuns.count { $0.outcome.servesAgain && $0.isDone && $0.outcome.missing == .replica })
+            / Double(faultRuns.count)
         let isWorkerReplaced = evacuation.isSpot || model.upgradeStrategy == .surge
         if isWorkerReplaced, assessment.state.kubernetes?.keepsFilesOnWorkers == true { cost.damage = 1 }
         cost.promotion = Self.promotions(in: faultRuns, from: worker, alongside: false)

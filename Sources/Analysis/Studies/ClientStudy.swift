@@ -128,7 +128,7 @@ package struct ClientStudy: Sendable {
     private static func simulate(_ model: SystemModel, _ event: ClientEvent, _ setups: [ClientSetup], _ effort: Effort)
         -> [RunSummary]?
     {
-        let reader = EndStateReader(model, event.scenario)
+        let reader = EndStateReader(model)
         let maintenanceObserver = event.goal.map { MaintenanceObserver($0, settling: model) }
         @Sendable func runWithClients(_ simulation: ClusterSimulation, _ index: Int) -> RunSummary {
             simulation.recorder.keepsServing = true

@@ -125,7 +125,7 @@ package struct InterventionSearch {
             ? effort.settledOutcomes(model, scenarioWithRemedy, count: count)
             : effort.outcomes(model, scenarioWithRemedy, count: count)
         guard let outcomes else { throw Interrupted() }
-        guard let share = Share(outcomes.count(where: \.recovered), of: outcomes.count),
+        guard let share = Share(outcomes.count(where: \.servesAgain), of: outcomes.count),
             let outage = Durations(outcomes.map(\.anySlotOutage))
         else { return nil }
         return Intervention(
@@ -167,7 +167,7 @@ package struct InterventionSearch {
         }
         guard !drained.isEmpty else { return nil }
         return Candidate(
-            remedies: [.uncordon], title: "Uncordon \(EndStateReader.list(drained))",
+            remedies: [.uncordon], title: "Uncordon \(Phrase.list(drained))",
             actions: [.uncordon(.union(drained.map { .node($0) }))],
             commands: ["kubectl uncordon \(drained.map(Phrase.shellQuoted).joined(separator: " "))"], risk: nil,
             setting: "scenario.uncordon")
@@ -205,7 +205,7 @@ package struct InterventionSearch {
         } else {
             targets = lostWorkers.map { "-l \(selector) --field-selector \(Phrase.shellQuoted("spec.nodeName=\($0)"))" }
         }
-        let workerNames = EndStateReader.list(lostWorkers)
+        let workerNames = Phrase.list(lostWorkers)
         return Candidate(
             remedies: [.forceDelete], title: "Force-delete the pods on \(workerNames)",
             actions: lostWorkers.map { .deletePod(.node($0), graceSeconds: 0) },
@@ -226,7 +226,7 @@ package struct InterventionSearch {
         }
         guard !successors.isEmpty else { return nil }
         let names = successors.map { faults.name(of: $0) }
-        let replicas = names.count > 3 ? "\(names.count) replicas" : EndStateReader.list(names)
+        let replicas = names.count > 3 ? "\(names.count) replicas" : Phrase.list(names)
         var commands = successors.map { shell.redis($0, "CLUSTER FAILOVER TAKEOVER") }
         if model.evidence.roles.source == .assumed {
             commands.insert(

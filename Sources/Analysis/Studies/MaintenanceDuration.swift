@@ -2,6 +2,7 @@ package import Assessment
 import ClusterModel
 package import Statistics
 package import SystemModel
+import Wording
 
 /// The duration of a scenario's rolling restart, drain or worker upgrade.
 ///
@@ -106,7 +107,7 @@ extension Maintenance {
         case .rollingRestart: "rolling restart"
         case .restartInTurn: "rolling restart of one StatefulSet after another"
         case .upgrade: "upgrade of all workers"
-        case .drain(let workers): "drain of \(EndStateReader.list(workers))"
+        case .drain(let workers): "drain of \(Phrase.list(workers))"
         }
     }
 }

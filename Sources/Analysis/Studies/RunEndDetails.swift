@@ -1,7 +1,7 @@
 package import Assessment
 package import ClusterModel
 import Experiments
-package import Survival
+import Survival
 import Synchronization
 package import SystemModel
 
@@ -23,8 +23,6 @@ package final class RunEndDetails: Sendable {
         var ends: [Int: End] = [:]
         /// The remaining problems of the first runs that end with one.
         var remains: [Int: String?] = [:]
-        /// The first run with each harm.
-        var harms: [Harm: Outcome] = [:]
     }
 
     private struct End {
@@ -38,7 +36,7 @@ package final class RunEndDetails: Sendable {
     package init(_ model: SystemModel, _ scenario: Scenario) {
         self.model = model
         self.scenario = scenario
-        reader = EndStateReader(model, scenario)
+        reader = EndStateReader(model)
         workers = FinalStates.workerNames(model).count
     }
 
@@ -55,9 +53,6 @@ package final class RunEndDetails: Sendable {
                 situations: (simulation.firstSituation, simulation.lastSituation))
             observations.withLock { $0.ends[index] = end }
         }
-        if let harm = outcome.harm(in: model, isDone: true) {
-            observations.withLock { if index < $0.harms[harm]?.runNumber ?? .max { $0.harms[harm] = outcome } }
-        }
         guard !outcome.recovered || !outcome.missing.isEmpty else { return }
         // Runs finish out of order: later ones must not displace earlier ones.
         let earlierProblems = observations.withLock { $0.remains.keys.count { $0 < index } }
@@ -71,7 +66,6 @@ package final class RunEndDetails: Sendable {
         observations.withLock { known in
             known.ends = known.ends.filter { $0.key < count }
             known.remains = known.remains.filter { $0.key < count }
-            known.harms = known.harms.filter { $0.value.runNumber < count }
         }
     }
 
@@ -79,12 +73,6 @@ package final class RunEndDetails: Sendable {
     package var remains: EndState? {
         let found = observations.withLock { $0.remains }
         return EndState(found.sorted { $0.key < $1.key }.prefix(EndState.inspectedRuns).map(\.value))
-    }
-
-    /// The most serious harm in any run, with the first run that has it.
-    package var harm: (harm: Harm, outcome: Outcome)? {
-        let found = observations.withLock { $0.harms }
-        return Harm.allCases.lazy.compactMap { harm in found[harm].map { (harm, $0) } }.first
     }
 
     package var endings: FinalStates? { FinalStates(ends.map(\.seen), model) }

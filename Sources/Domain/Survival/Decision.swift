@@ -61,6 +61,7 @@ extension ClusterState {
         case .failsIfFull: needs.append(.dataset)
         case .mayNotFit: needs.append(.capacity)
         case .tooClose: needs.append(.moreRuns)
+        case .unfinished: needs.append(.moreTime)
         case .passed, nil: break
         }
         if needs.isEmpty, model.defect?.separatesServers == true { return .fails(.noRecovery) }

@@ -36,13 +36,6 @@ extension ClusterState {
         return own.kinds.flatMap(faults(of:)).first { scenario.has(steps: $0.steps(in: model)) } ?? .scenario(own)
     }
 
-    /// The harm that lasts until the workers which fail at time 0 return; nil if a failover needs none of them.
-    package func harm(during fault: ScenarioFault) -> Harm? {
-        let actions = fault.scenario.timeline.filter { $0.at == 0 && $0.action.kind == .workerFault }.map(\.action)
-        let situation = situations.likeliest
-        return harm(in: situation, losing: isOn(actions.flatMap(\.workers), in: situation))
-    }
-
     /// The standard faults that a scenario's steps resemble. Its verdict needs the same evidence as theirs. A crash is
     /// always included, for the steps that resemble no standard fault.
     func parts(of fault: ScenarioFault) -> [Fault] { (fault.kinds + [.crash]).flatMap(faults(of:)) }

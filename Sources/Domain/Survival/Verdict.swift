@@ -88,6 +88,8 @@ package enum MissingEvidence: String, Sendable, CaseIterable {
     case manifests
     /// The downtime is too close to its limit for the runs that were made.
     case moreRuns
+    /// The cluster was still on its way back when the longest simulated time was over.
+    case moreTime
     /// The number of keys and writes, if the event is survived without data but not with as much as fits.
     case dataset
     /// Whether the cluster holds a workload that is beyond a limit of its capacity.
@@ -115,6 +117,8 @@ package enum SimulatedResult: Sendable, Equatable {
     case failed(Harm)
     /// The runs don't show whether the downtime is above or below its limit.
     case tooClose
+    /// Some run was still making progress at its end.
+    case unfinished
     /// The dataset's size is unknown. The cluster survives when empty, but fails with the largest dataset that fits.
     case failsIfFull
     /// It passes, but the workload is beyond a limit that the runs did not reach.

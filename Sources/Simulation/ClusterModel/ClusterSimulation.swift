@@ -101,6 +101,9 @@ package final class ClusterSimulation {
 
     // Trace
     var availability = Availability()
+    var delays = DelayLedger()
+    /// By process.
+    var comebacks: [Comeback]
     package var recorder = Recorder()
     package internal(set) var watch = Watch()
     var outcome = Outcome(runNumber: 0)
@@ -145,6 +148,7 @@ package final class ClusterSimulation {
         network = Network(model: model)
         storage = Storage(model: model, scenario: scenario)
         faults = Faults(processes: count)
+        comebacks = Array(repeating: Comeback(), count: count)
         pods = PodWorld(model: model)
         links = .allocate(capacity: count)
         links.initialize(repeating: ReplicaLink(), count: count)
@@ -284,6 +288,7 @@ package final class ClusterSimulation {
         case .fault, .order, .cutEnds, .start, .loaded, .resume, .exit, .starved, .portClosed, .thaw, .kubernetes:
             catchUpRetries()
             dispatchReachabilityChange(event)
+            updateDelay(at: now)
         }
     }
 

@@ -9,9 +9,23 @@ package struct Outcome: Sendable, Equatable {
     /// The value of each `Figure`, indexed by its raw value. Durations are in ns.
     package var figures = [Double](repeating: 0, count: Figure.allCases.count)
     /// At the horizon every slot is writable, every running member has cluster_state:ok and a node ID that the others
-    /// expect, and no server's last full resync has exceeded a buffer or memory limit. Keys may still have been lost:
-    /// see `missing`.
+    /// expect, and no server's last full resync has exceeded a buffer or memory limit.
+    package var servesAgain: Bool = false
+    /// It `servesAgain`, and no server is stuck. Keys may still have been lost: see `missing`.
     package var recovered = false
+    /// The servers that are out of service at the horizon.
+    package var absences: [Absence] = []
+    /// The present or last worker of each server at the horizon; empty if there are no `absences`.
+    package var workers: [String?] = []
+    /// The workers of Kubernetes that are cordoned or lost at the horizon; empty if there are no `absences`.
+    package var drainedWorkers: [String] = []
+    package var lostWorkers: [String] = []
+    /// The shards that have lost all their keys, by their first masters.
+    package var emptiedShards: [Int] = []
+    /// The parts of `anySlotUnserved`.
+    package var delays: [Delay] = []
+    /// The reason why writes still wait at the horizon.
+    package var lastDelay: Delay?
     /// Some slot still has no master that accepts writes at the horizon, or resyncs keep getting a master OOM-killed.
     package var unservedAtHorizon = false
     /// The placement is known, and the servers that are away at the end all belong to shards whose resyncs finish.
@@ -42,6 +56,8 @@ package struct Outcome: Sendable, Equatable {
         get { figures[figure.rawValue] }
         set { figures[figure.rawValue] = newValue }
     }
+
+    package func absences(_ outlook: Absence.Outlook) -> [Absence] { absences.filter { $0.outlook == outlook } }
 
     package var promoted: Bool { self[.promotions] > 0 }
 
@@ -99,6 +115,7 @@ package struct Outcome: Sendable, Equatable {
         case resyncLoop = "a full resync never finishes: the writes meanwhile exceed client-output-buffer-limit"
         case resyncKillsMaster = "a full resync never finishes: the master is OOM-killed while it serves it"
         case resyncKillsReplica = "a full resync never finishes: the replica is OOM-killed while it catches up"
+        case serverMissing = "a server does not get back in sync"
 
         package init(_ failure: ResyncFailure) {
             switch failure {

@@ -14,6 +14,8 @@ extension ClusterSimulation {
     /// time. Addresses need the placement, node tables need all addresses, and links need the tables at both ends.
     package func prepare(_ index: Int) {
         outcome = Outcome(runNumber: index)
+        delays.reset()
+        for p in comebacks.indices { comebacks[p] = Comeback() }
         nextStopCheck = eventCount + stepsBetweenStopChecks
         setClocks()
         reset()

@@ -25,7 +25,7 @@ package struct OverviewEvent: Sendable {
     /// The worst result among its faults.
     package let result: FaultResult
     /// The results of its other faults.
-    let otherResults: [FaultResult]
+    package let otherResults: [FaultResult]
     /// The worst verdict among its faults.
     package let verdict: Verdict
     /// The workers, zones or masters that this event covers, worst first; empty if it has no subject.

@@ -116,14 +116,14 @@ extension DiffResult.Figure.Cell {
         var details: [String] = []
         if event.subject != nil { details.append(event.words) }
         if event.ends == .alone, event.downtime.p99 != 0 { details.append("p99 \(Self.time(event.downtime.p99))") }
-        // If there is an action that ends the downtime, the consequence names only that, so the cause is added.
-        if event.then != nil, let harm = event.verdict.harm.flatMap(Harm.init) { details.append(harm.phrase) }
-        details.append(event.thenColumn)
+        if let action = event.then { details.append("to recover, \(action.title.lowercasedFirst)") }
+        if !event.isExplainedByConsequence, event.then == nil { details.append(event.thenColumn) }
         details.removeAll(where: \.isEmpty)
         self.init(
             text: ([median] + remarks).joined(separator: ", "), value: event.ends == .alone ? event.downtime.p50 : nil,
             effect: effect, detail: details.isEmpty ? nil : details.joined(separator: "; "),
             isDown: event.status == .down)
+        diagnosis = event.diagnosis
     }
 
     /// Times below 10 s get a decimal, so that small differences show.
@@ -155,6 +155,7 @@ extension DiffResult.Figure.Cell {
         case .doesNotFit?: ["overloaded"]
         case .resyncFails?: ["resync fails"]
         case .hangs?: ["may hang"]
+        case .noRecovery?: [(event.survived.value ?? 0) < 0.1 ? "a server does not rejoin" : "a server may not rejoin"]
         case .tooSlow?, nil: []
         default: ["may not recover"]
         }

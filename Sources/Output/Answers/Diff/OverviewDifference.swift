@@ -203,7 +203,9 @@ package struct OverviewDifference {
         let (p50, p99) = event.downtimeColumns
         var time = p50
         if event.ends == .alone, p99 != p50 { time += " (p99 \(p99))" }
-        if event.ends == .alone, event.verdict.verdict == .fails { return "\(time); \(event.thenColumn)" }
+        if event.ends == .alone, event.verdict.verdict == .fails {
+            return "\(time); \(event.verdict.harm.flatMap(Harm.init)?.phrase ?? event.thenColumn)"
+        }
         if event.ends != .alone, losesKeysInMostRuns(event) { return "\(time); keys are lost" }
         let fractionWithoutReplica = event.withoutReplica.value ?? 0
         var text = time

@@ -9,7 +9,7 @@ import Wording
 extension ForecastReport {
     var caveats: [String]? {
         let lag: [String] = ReplicationLagText(scenario, in: model)?.sentences ?? []
-        let sentences = [verdict?.caveat, emptyWorkers, clientsOfCut].compactMap(\.self) + lag + stepsNotSimulated
+        let sentences = [emptyWorkers, clientsOfCut].compactMap(\.self) + lag + stepsNotSimulated
         return sentences.isEmpty ? nil : sentences
     }
 
@@ -64,23 +64,4 @@ extension ForecastReport {
         ]
     }
 
-    /// Nil unless writes stop in most runs, and resume before any server is marked as FAIL.
-    var reasonForNoFailover: String? {
-        let runsWithoutFailover = (0..<table.count).count { run in
-            let row = table[run]
-            return row.recovered && !row.promoted && row.anySlotUnserved > 0 && table.time(of: .failed, in: run) == nil
-        }
-        guard 2 * runsWithoutFailover > table.count, model.shape.isReplicated,
-            let action = scenario.timeline.first?.action
-        else {
-            return nil
-        }
-        switch action {
-        case .kill, .terminate, .outOfMemory:
-            return "the \(model.kubernetes == nil ? "process" : "container") restarts before it is marked as FAIL"
-        case .deletePod: return "the pod is back before it is marked as FAIL"
-        case .freeze: return "the server resumes before it is marked as FAIL"
-        default: return nil
-        }
-    }
 }

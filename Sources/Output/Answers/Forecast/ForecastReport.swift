@@ -44,6 +44,7 @@ package struct ForecastReport {
     /// The IDs of the steps that `--with` adds to the best change.
     var forcedSteps: [String] = []
     var bestChange: BestChange?
+    var fix: EventFix?
     package var patch: PlannedPatch?
     /// The remedy, if the fault does not end by itself.
     var intervention: Intervention?

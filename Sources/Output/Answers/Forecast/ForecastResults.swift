@@ -44,9 +44,11 @@ extension ForecastReport {
             expectations: verdicts.isEmpty ? nil : verdicts.map(VerdictReport.outcome), observed: observed?.incident,
             sensitivity: sensitivity?.table, minReplicas: minReplicas, keys: dataset,
             drawn: isPlacementDrawn ? true : nil,
-            stagesMean: meaningOfStages, caveats: caveats, noFailover: reasonForNoFailover,
+            stagesMean: meaningOfStages, caveats: caveats, noFailover: verdict?.diagnosis.noFailover,
             interrupted: isInterrupted ? true : nil, provenance: envelope.provenance)
-        result.verdict = verdict?.value
+        result.verdict = verdict.map { VerdictValue($0.verdict) }
+        result.diagnosis = verdict?.diagnosis
+        result.fix = fix
         result.status = verdict?.status
         result.harm = verdict?.harm
         result.requests = requests

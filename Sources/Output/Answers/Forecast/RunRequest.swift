@@ -61,9 +61,10 @@ package struct RunRequest {
         if let details {
             examineRuns(&report, loaded, scenario, details)
             examineNetwork(&report, lags: details.replicationLags)
-            report.verdict = RunVerdict(report, details, effort)
+            report.verdict = try? RunVerdict(report, effort)
         }
         if details != nil || isPatchWanted { addPlan(to: &report, loaded, scenario) }
+        if report.bestChange == nil { report.fix = fix(for: report, loaded) }
         report.isInterrupted = input.host.isInterrupted
         return report
     }
@@ -142,8 +143,25 @@ package struct RunRequest {
         guard let plan = try? Planner(today, goal: goal ?? PlanGoal(), reader: reader).plan(for: events) else { return }
         report.patch = PlannedPatch(fixes: plan.fixes, reader: reader, input: input)
         guard let effect = ScenarioEffect(of: plan, on: scenario, before: runOutcomes, effort) else { return }
+        guard effect.measure.effect == .better || isPatchWanted || goal != nil else { return }
         report.bestChange = BestChange(plan, measure: effect.measure, reader)
         report.bestChange?.example = effect.example
+    }
+
+    /// A fix for an event that the plan does not improve, such as one that is within its limit.
+    private func fix(for report: ForecastReport, _ loaded: LoadedModel) -> EventFix? {
+        guard let verdict = report.verdict, !SampleSize(loaded.model).isHuge else { return nil }
+        let scenario: Scenario = report.scenario
+        let event: [String] =
+            [scenario.name]
+            + scenario.parameters.map { "\($0.name)=\($0.value)" }.filter {
+                !$0.hasSuffix("=never") && !$0.hasSuffix("=forever")
+            }
+        var search = FixSearch(
+            options: options, input: input.replacing(overrides: report.modelOverrides), today: loaded, words: event,
+            command: { CommandText.followUp("what-if", input.arguments + $0, report.modelOverrides) })
+        search.triesPlan = report.patch == nil
+        return try? search.fix(for: verdict.result, verdict.diagnosis, in: verdict.assessment)
     }
 
     /// The envelope lists everything that affects the numbers, which excludes threads and output formats.

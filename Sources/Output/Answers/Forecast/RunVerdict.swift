@@ -1,5 +1,4 @@
 import Assessment
-import Capacity
 import ClusterModel
 import Experiments
 import Results
@@ -7,54 +6,53 @@ import Statistics
 import Studies
 import Survival
 import SystemModel
-import Wording
 
-/// The verdict on the runs of a forecast, from the judge of the overview's events.
+/// The verdict on the event of a forecast.
+///
+/// A forecast's runs end at the scenario's horizon, whatever their state. So the event is judged as in the overview,
+/// with the same random numbers, by runs that go on until their result is certain.
 struct RunVerdict {
-    let value: VerdictValue
-    let status: ClusterOverview.Status
-    /// The harm as a clause; nil if there is none.
-    let harm: String?
-    /// The harm as a sentence, if the forecast's figures don't show it.
-    let caveat: String?
+    let assessment: Assessment
+    let result: FaultResult
+    let verdict: Survival.Verdict
+    let diagnosis: Diagnosis
 
-    init(_ report: ForecastReport, _ details: RunEndDetails, _ effort: Effort) {
-        let model = report.model
-        let assessment = Assessment(ClusterState(model), effort)
-        let hangs = report.forecast.undrained.count > 0 || (report.maintenanceDuration?.length.unended ?? 0) > 0
-        let worstRun = details.harm
+    init(_ report: ForecastReport, _ effort: Effort) throws(Interrupted) {
+        let model: SystemModel = report.model
+        let size = SampleSize(model)
+        assessment = Assessment(ClusterState(model), effort.adaptive(upTo: min(report.table.count, size.runCount)))
+        let fault: Fault = assessment.state.fault(of: report.scenario)
+        result = try assessment.result(of: fault, suspects: Self.suspects(in: report.table, each: size.pilotRuns))
         // Writes resume when a network fault ends, but a shard that was unreachable until then has not survived it.
-        let limit: Double = FaultKind.loseWorker.defaultLimit(in: model)
-        let stalls: Bool = report.network != nil && report.forecast.anySlotUnserved.p99.value > limit
-        let simulatedHarm: Harm? = worstRun?.harm ?? (hangs ? .hangs : nil) ?? (stalls ? .tooSlow : nil)
-        let fault = assessment.state.fault(of: report.scenario)
-        var verdict = assessment.verdict(of: [fault], simulatedHarm.map(SimulatedResult.failed) ?? .passed)
-        // The forecast's runs have no data if its size is unknown. A few more show whether the size matters.
-        if verdict.isSurvival, model.fullest != nil,
-            let result = try? Assessment(assessment.state, effort.adaptive(upTo: SampleSize(model).pilotRuns))
-                .result(of: fault), result.failureIfFull != nil
-        {
-            verdict = result.verdict
+        let downtime: Durations = report.forecast.anySlotUnserved
+        let stalls: Bool = report.network != nil && downtime.p99.value > FaultKind.loseWorker.defaultLimit(in: model)
+        verdict =
+            stalls && result.runs.harm == nil ? assessment.verdict(of: [fault], .failed(.tooSlow)) : result.verdict
+        diagnosis = Diagnosis(
+            of: result, in: assessment.state, median: downtime.p50.value.isFinite ? downtime.p50.value : nil)
+    }
+
+    /// The first runs with each kind of damage at the horizon.
+    private static func suspects(in table: OutcomeTable, each limit: Int) -> [Int] {
+        var counts: [Outcome.Obstacle: [UInt8: Int]] = [:]
+        return (0..<table.count).filter { run in
+            let row: OutcomeTable.Row = table[run]
+            guard !row.recovered || !row.missing.isEmpty else { return false }
+            let count: Int = counts[row.obstacle]?[row.missing.rawValue] ?? 0
+            counts[row.obstacle, default: [:]][row.missing.rawValue] = count + 1
+            return count < limit
         }
-        value = VerdictValue(verdict)
-        guard let found = verdict.harm ?? simulatedHarm else {
-            status = verdict.isSurvival ? .ok : .unknown
-            harm = nil
-            caveat = nil
-            return
-        }
-        status = OverviewEvent.Problem(found, downtime: 0).isDown ? .down : .warn
-        switch found {
-        case .resyncFails: harm = worstRun.flatMap { model.resyncFailure(after: $0.outcome) }?.phrase ?? found.phrase
-        case .doesNotFit: harm = assessment.overload?.verdict ?? found.phrase
-        case .tooSlow where stalls: harm = "the downtime exceeds three node timeouts"
-        case _ where simulatedHarm == nil && found.stopsWrites: harm = "\(found.phrase) with some placements"
-        default: harm = found.phrase
-        }
-        // A resync that fails for a server which is still away leaves no trace in the runs.
-        let isHidden =
-            simulatedHarm == nil || (found == .resyncFails && worstRun?.outcome.obstacle.resyncFailure == nil)
-        let condition = found == .resyncFails ? "when a missing server returns, " : ""
-        caveat = isHidden ? harm.map { "\(condition)\($0).".capitalizedFirst } : nil
+    }
+
+    private var foundHarm: Harm? { verdict.harm ?? result.runs.harm }
+
+    var status: ClusterOverview.Status {
+        guard let foundHarm else { return verdict.isSurvival ? .ok : .unknown }
+        return OverviewEvent.Problem(foundHarm, downtime: 0).isDown ? .down : .warn
+    }
+
+    /// The harm as a clause; nil if there is none.
+    var harm: String? {
+        foundHarm.map { $0 == .tooSlow ? "the downtime exceeds three node timeouts" : diagnosis.brief }
     }
 }

@@ -79,7 +79,7 @@ struct GateReport {
         if requirement.verdict == .fails(.downAlready), let outage = CurrentDowntime(state) { return outage.clause }
         // `worst` is nil if no fault was simulated for this condition.
         guard let result = requirement.worst else {
-            guard requirement.verdict.isSurvival else { return unknownText }
+            guard requirement.verdict.isSurvival else { return CauseReader(state.model).defect?.text ?? unknownText }
             guard requirement.kind == .loseNFS, let service = state.model.nfsService else {
                 return "does not apply to this cluster"
             }
@@ -91,15 +91,16 @@ struct GateReport {
         let stricterLimit = min(requirement.limit, result.kind.defaultLimit(in: state.model))
         let subject = subjectSuffix(of: result)
         switch requirement.verdict {
-        case .survives where result.aftermath.withoutKeys.value > 0:
-            return "\(downtimeText); \(result.lostKeysClause(in: state.model)), as accepted"
-        case .survives: return downtimeText
+        case .survives:
+            return downtimeText + (result.lostKeysClause(in: state.model).map { "; as accepted, \($0)" } ?? "")
         case .fails(.tooSlow) where result.runs.allSatisfy { $0.avoidableDowntime <= stricterLimit }:
             return "\(downtimeText); \(result.kind.unavoidableDelay), so consider \(result.generousCondition)"
-        case .fails(.tooSlow): return downtimeText + subject
+        case .fails(.tooSlow): return "\(downtimeText)\(subject): \(Diagnosis(of: result, in: state).brief)"
         case .fails(let harm):
-            let cause = reason(for: result.kind) ?? result.clause(for: harm, in: state.model)
-            return harm == .doesNotFit ? cause : cause + subject
+            let cause: String = Diagnosis(of: result, in: state).text
+            let namesSubjects: Bool = result.faults.compactMap(state.subject).allSatisfy(cause.contains)
+            if harm == .doesNotFit || namesSubjects { return harm == .hangs ? "\(harm.phrase): \(cause)" : cause }
+            return harm == .hangs ? "\(harm.phrase)\(subject): \(cause)" : cause + subject
         case .undecided(let needs):
             guard needs == [.moreRuns] else { return unknownText }
             return closeCall(requirement, runs: result.runs.count) ?? "\(downtimeText), too close to the limit"
@@ -114,17 +115,6 @@ struct GateReport {
         return " (\(Phrase.list(names, "or")))"
     }
 
-    /// A property of the whole cluster that explains a failure better than the harm in its runs does.
-    private func reason(for kind: FaultKind) -> String? {
-        if let defect = state.model.defect {
-            return defect.rawValue + (state.model.evidence.remedy.map { "; \($0)" } ?? "")
-        }
-        if kind == .loseZone, state.zones.count == 1, state.workersWithoutZone.isEmpty {
-            return "all servers are in one zone"
-        }
-        guard kind == .loseWorker || kind == .loseZone, state.occupiedWorkers.count == 1 else { return nil }
-        return "all servers are on one \(state.kubernetes == nil ? "host" : "worker")"
-    }
 }
 
 extension FaultKind {

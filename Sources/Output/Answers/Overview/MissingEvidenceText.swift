@@ -74,6 +74,7 @@ struct MissingEvidenceText {
         case .storage: "whether the volumes are on NFS"
         case .manifests: "the manifests, if these servers are pods"
         case .moreRuns: "whether the p99 downtime is below the limit"
+        case .moreTime: "whether the cluster recovers, since it is still at work after more than 12 hours"
         case .dataset: "the number of keys and writes, since the result is worse with as much data as fits"
         case .settings: "the servers' settings"
         case .replicaSync: "whether the replicas are in sync"
@@ -114,7 +115,7 @@ struct MissingEvidenceText {
         case .separateHosts: "each address is a separate host"
         case .clusterOperator: "the operator runs, and acts like its version \(release?.simulatedTag ?? "")"
         case .roles, .replicaCount, .placement, .zones, .configuration, .restartProcedure, .storage, .manifests,
-            .moreRuns, .notUnderstood, .dataset, .capacity:
+            .moreRuns, .moreTime, .notUnderstood, .dataset, .capacity:
             nil
         }
     }
@@ -149,7 +150,7 @@ struct MissingEvidenceText {
                 + "pass that file with --policy"
         case .clusterOperator where release?.isKnown == false:
             "kubectl get pods -n OPERATOR_NAMESPACE -o yaml > operator.yaml    # and pass that file too"
-        case .restartProcedure, .moreRuns, .clusterOperator: nil
+        case .restartProcedure, .moreRuns, .moreTime, .clusterOperator: nil
         }
     }
 

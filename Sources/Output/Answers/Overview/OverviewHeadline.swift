@@ -3,6 +3,7 @@ import Capacity
 import ClusterModel
 import Planning
 import RedisCluster
+import Results
 import Statistics
 import Studies
 import Survival
@@ -30,9 +31,7 @@ struct OverviewHeadline {
     /// A headline that could be the title of a ticket.
     var text: String {
         if let outage = CurrentDowntime(state) { return outage.clause }
-        if let defect = state.model.defect, defect == .noStart || defect == .noCreation {
-            return defect.rawValue
-        }
+        if let defect = state.model.defect { return defect.rawValue }
         if let overload = study.assessment.overload, overload.isCertain { return overload.verdict }
         if !pending.isEmpty, events.first?.status != .down {
             return "interrupted, with \(Phrase.count(pending.count, "kind")) of event not simulated"
@@ -41,7 +40,26 @@ struct OverviewHeadline {
         guard unowned == 0 else {
             return "\(Phrase.count(unowned, "slot")) without a master; for the others, \(worstOutcome)"
         }
-        return emptyWorkersClause.map { "\($0); \(worstOutcome)" } ?? worstOutcome
+        let outcome: String = worstOutcome
+        if let cause = failedRestart {
+            return Self.restartLead + cause + (outcome.contains(cause) ? "" : "; \(outcome)")
+        }
+        return emptyWorkersClause.map { "\($0); \(outcome)" } ?? outcome
+    }
+
+    /// The reason why the servers can't start, or why one that restarts can't come back, as a clause. That is not the
+    /// fault of one event, so it heads the answers that it affects.
+    var standingProblem: String? { state.model.defect?.rawValue ?? failedRestart.map { Self.restartLead + $0 } }
+
+    private static let restartLead: String = "a restarted server can't come back: "
+
+    private var failedRestart: String? {
+        let reasons: [Absence.Reason] = [.livenessProbe, .startupProbe, .unnoticedExit, .awaitsName, .unreadableData]
+        let affected: [OverviewEvent] = events.filter { event in
+            event.verdict.harm != nil
+                && event.result.runs.lazy.flatMap(\.outcome.absences).contains { reasons.contains($0.reason) }
+        }
+        return affected.map { Diagnosis(of: $0, in: state) }.first { reasons.map(\.rawValue).contains($0.cause) }?.brief
     }
 
     /// Explains why a loss is fatal although there seem to be enough workers.
@@ -79,7 +97,7 @@ struct OverviewHeadline {
             let harm = failed.verdict.harm ?? failed.result.runs.harm
         {
             if harm == .hangs { return "kubectl hangs if \(failed.kind.phrase(in: state))" }
-            return "\(uncertaintyPrefix(failed))if \(failed.phrase), \(failure(failed, harm))"
+            return "\(uncertaintyPrefix(failed))if \(failed.phrase), \(Diagnosis(of: failed, in: state).brief)"
         }
         let eventsText = survivedEvents(count: events.count)
         let prefix = events.lazy.map(uncertaintyPrefix).first { !$0.isEmpty } ?? ""
@@ -112,13 +130,6 @@ struct OverviewHeadline {
         if accepted.contains(.loseZone) || ignoresZones { return "" }
         if study.verdict(of: .loseZone).needs.contains(.zones) { return "; the loss of a zone is undecided" }
         return remark(on: .loseZone) == nil ? "" : "; but all servers are in one zone"
-    }
-
-    /// The harm as a clause. If the placement is unknown, the harm may occur only in placements that no run has
-    /// sampled.
-    private func failure(_ event: OverviewEvent, _ harm: Harm) -> String {
-        if harm.stopsWrites, !state.situations.isKnown { return "\(harm.phrase) with some placements" }
-        return event.result.clause(for: harm, in: state.model)
     }
 
     /// The words that precede a claim about an undecided event; empty for a decided one.
@@ -159,37 +170,16 @@ struct OverviewHeadline {
     /// The state that an event leaves, or the action that ends it; nil if there is nothing to say.
     ///
     /// The first matching case is used.
-    func consequence(of event: OverviewEvent) -> String? {
+    func consequence(of event: OverviewEvent, _ diagnosis: Diagnosis) -> String? {
         let result = event.result
         let aftermath = event.result.aftermath
-        if event.verdict.harm == .doesNotFit, !result.isDown { return Harm.doesNotFit.phrase }
-        if let failure = result.resyncFailure { return failure.phrase }
-        // The dataset's size is unknown, and the event fails with the largest dataset that fits.
-        if let run = result.failureIfFull {
-            return study.breakingPoints.first { $0.kind == event.kind }?.sizeClause
-                ?? "with as much data as fits, \(BreakingPoint.Cause(run).phrase)"
-        }
-        if !result.isDown, result.endless > 0 { return "\(Phrase.percent(result.endless)) of runs never recover" }
         if let title = event.rescue?.title { return title.lowercasedFirst }
-        let isAccepted = state.model.evidence.acceptsLostKeys
-        if aftermath.withoutKeys.value > 0, !isAccepted || result.runs.harm == nil {
-            return result.lostKeysClause(in: state.model) + (isAccepted ? ", as accepted" : "")
+        // The dataset's size is unknown, and the event fails with the largest dataset that fits.
+        if result.failureIfFull != nil {
+            return study.breakingPoints.first { $0.kind == event.kind }?.sizeClause ?? diagnosis.text
         }
-        if result.hangs, event.kind == .upgradeWorkers, study.assessment.model.upgradeStrategy == .surge,
-            study.assessment.state.kubernetes?.keepsFilesOnWorkers == true
-        {
-            return "a pod's files are lost with its worker; if the drains are forced, all keys are lost"
-        }
-        if result.hangs { return "a PodDisruptionBudget or a pod that is not Ready blocks it" }
-        if result.obstacle == .addressesLost { return "all pods get new addresses at once: run CLUSTER MEET" }
-        if result.obstacle == .filesLost { return "a server comes back with a new node ID, and does not rejoin" }
-        if let harm = event.verdict.harm {
-            if harm == .noRecovery, result.isDown { return nil }
-            return harmsBySubject(of: event) ?? failure(event, harm)
-        }
-        if case .scenario(let fault) = result.faults[0], let harm = state.harm(during: fault) {
-            return "meanwhile \(harm.phrase)"
-        }
+        if diagnosis.kind == .failure || diagnosis.kind == .unfinished { return diagnosis.text }
+        if let loss = result.lostKeysClause(in: state.model) { return "as accepted, \(loss)" }
         if result.faults[0] == .loseNFS { return "writes go on, but failovers and restarts hang until it is back" }
         guard event.kind != .freeze else { return nil }
         if event.isSlowByNature, event.problem() == nil {
@@ -200,20 +190,6 @@ struct OverviewHeadline {
         let minute: Double = 60e9
         guard let restored = result.restoredAfter, restored > minute, event.isLasting else { return nil }
         return "its pods are back in sync after \(Phrase.workingTime(restored))"
-    }
-
-    /// Names the workers or zones of each harm, if the event's losses are fatal for different reasons; otherwise nil.
-    private func harmsBySubject(of event: OverviewEvent) -> String? {
-        guard state.situations.isKnown, event.kind == .loseWorker || event.kind == .loseZone else { return nil }
-        let results: [FaultResult] = study.results[event.kind] ?? []
-        let clauses: [String] = Harm.allCases.compactMap { harm in
-            let names = results.filter { $0.verdict.harm == harm }.flatMap(\.faults).compactMap(state.subject)
-                .filter(event.subjects.contains)
-            guard let first = names.first else { return nil }
-            let subject = names.count > 2 ? "\(first) or \(names.count - 1) others" : Phrase.list(names, "or")
-            return "without \(subject), \(harm.phrase)"
-        }
-        return clauses.count > 1 ? clauses.joined(separator: "; ") : nil
     }
 
     /// The text of an extra line for a kind of event whose verdict the simulated events don't show: it was interrupted,

@@ -5,6 +5,7 @@ import Dataset
 import Indirection
 import InputFields
 import ModelFile
+import RedisCluster
 import Requests
 import Results
 import Statistics
@@ -67,7 +68,7 @@ struct OverviewReport {
 
     private var model: SystemModel { loaded.model }
     private var state: ClusterState { study.assessment.state }
-    private var headline: OverviewHeadline {
+    var headline: OverviewHeadline {
         OverviewHeadline(
             study: study, pending: pending, accepted: Set(accepted.keys),
             ignoresZones: state.hasNoZones && !asksAboutZones)
@@ -221,6 +222,7 @@ struct OverviewReport {
         let result = event.result
         let aftermath = event.result.aftermath
         let fix: ClusterOverview.EventWithFix? = event.fix.map(eventWithFix)
+        let diagnosis = Diagnosis(of: event, in: state)
         var line = ClusterOverview.Event(
             id: event.kind.rawValue, words: event.phrase, subject: event.subjects.first, subjects: event.subjects,
             alike: max(1, event.subjects.count), of: event.total, status: .init(event.status),
@@ -231,8 +233,9 @@ struct OverviewReport {
             dependsOnRoles: event.verdict.needs.contains { $0 == .roles || $0 == .replicaCount },
             then: event.rescue.map(OperatorAction.init), fix: fix, restoredAfter: result.restoredAfter?.inMilliseconds,
             notSimulated: event.notSimulated > 0 ? event.notSimulated : nil,
-            consequence: headline.consequence(of: event), drift: event.drift.map { RoleDrift($0, model) })
+            consequence: headline.consequence(of: event, diagnosis), drift: event.drift.map { RoleDrift($0, model) })
         line.accepted = acceptance(of: event.kind, line.status)
+        line.diagnosis = diagnosis
         if case .drifts? = event.problem() { line.onlyDrifts = true }
         line.lostShards = result.emptiedShards > 0 ? result.emptiedShards : nil
         return line
@@ -339,6 +342,13 @@ extension ClusterOverview.Growth {
         let byID = ["cpu.thread": "thread", "resync.buffer": "buffer", "storage.bandwidth": "network"]
         let byGroup = ["memory": "memory", "storage": "disk", "cpu": "cpu", "network": "network"]
         return byID[id] ?? byGroup[String(id.prefix { $0 != "." })] ?? "other"
+    }
+}
+
+extension SystemModel {
+    /// True if the servers may evict any key and persist none. The owner of such a cluster may accept lost keys.
+    var looksLikeCache: Bool {
+        workload?.directives.maxMemoryPolicy.hasPrefix("allkeys") == true && !conf.appendOnly && !conf.savePoints
     }
 }
 

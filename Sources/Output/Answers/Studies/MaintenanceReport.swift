@@ -76,7 +76,7 @@ struct MaintenanceReport {
             var reason = "writes stop for \(Phrase.duration(event.result.downtime.p50.value))"
             if !missingFacts.isEmpty { reason = "the input does not show \(Phrase.list(missingFacts, "or"))" }
             if let problem = event.problem() { reason = DeficitText(state: state).clause(.event(kind, problem)) }
-            if let consequence = headline.consequence(of: event) {
+            if let consequence = headline.consequence(of: event, Diagnosis(of: event, in: state)) {
                 // The consequence of these problems names them again, with their extent.
                 let isRepeated = event.problem() == .losesKeys || event.problem() == .doesNotFit
                 reason = isRepeated ? consequence : "\(reason) (\(consequence))"

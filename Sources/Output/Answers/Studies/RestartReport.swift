@@ -45,11 +45,13 @@ struct RestartReport {
 
     private var answer: String {
         if let outage = CurrentDowntime(ClusterState(loaded.model)) { return outage.sentence }
-        guard let eventLosingKeys = [crashed, deleted].compactMap(\.self).first(where: { $0.emptiedShards > 0 }) else {
+        guard let eventLosingKeys = [crashed, deleted].compactMap(\.self).first(where: { $0.emptiedShards > 0 }),
+            let loss = eventLosingKeys.lostKeysClause(in: loaded.model)
+        else {
             return raceSummary
         }
         return
-            "A master can come back empty, and then \(eventLosingKeys.lostKeysClause(in: loaded.model)). \(raceSummary)"
+            "A master can come back empty, and then \(loss). \(raceSummary)"
     }
 
     private var raceSummary: String {

@@ -30,12 +30,19 @@ struct AlternativeCluster {
     private(set) var nextWords: [String]?
     /// True if the change also reassigns roles that are unsafe today. Part of its benefit then comes from those roles.
     private(set) var hasSaferRoles: Bool = false
+    /// The question with only this alternative of each list of values.
+    let words: [String]
     private var input: ClusterInput
 
     init(
         _ alternative: WhatIfQuestion.Alternative, of question: WhatIfQuestion, today: LoadedModel, input: ClusterInput
     ) throws {
         settings = alternative.settings
+        var words: [String] = question.words
+        for (change, typed) in zip(question.changes, alternative.typed) where change.values.count > 1 {
+            words[change.position] = typed
+        }
+        self.words = words
         draft = try Self.draft(of: settings, question, today)
         self.input = input.replacing(overrides: AlternativeReader.merging(input.overrides, with: settings.map(\.text)))
         var stepNames = Proposal.Kind.allCases.filter(question.steps.contains).map(\.traits.id)

@@ -7,8 +7,8 @@ import Survival
 import SystemModel
 import Wording
 
-/// Describes the events that the user has named beyond their median downtime: whether a failover happens, the ways in
-/// which the runs end, and the remedy for a network fault.
+/// Describes the events that the user has named beyond their median downtime: whether a failover happens, and the
+/// remedy for a network fault.
 struct EventDescriptions {
     private typealias Cell = DiffResult.Figure.Cell
 
@@ -79,7 +79,7 @@ struct EventDescriptions {
                 let advice = "If no failover comes, \(intervention.title.lowercasedFirst)."
                 return [advice, intervention.risk].compactMap(\.self).joined(separator: " ")
             }
-            for case let note? in [EventEndings(event.result.runs).text, remedy ?? event.remedy?.obstacle] {
+            if let note = remedy ?? event.remedy?.obstacle {
                 let index: Int = subjects.firstIndex { $0.note == note } ?? subjects.count
                 if index == subjects.count { subjects.append((note, [])) }
                 subjects[index].ids.append(id)

@@ -11,6 +11,7 @@ struct WhatIfHeadline {
     private var headlineOfToday: String = ""
     /// Set if the workload fits today, but not in the alternative.
     private var overload: String?
+    private var standingProblem: String?
     /// Set if only the alternative exceeds a limit, even one that is not enforced.
     private var exceededLimit: String?
     /// The alternative's gain may come from roles that need no change of the cluster.
@@ -21,6 +22,7 @@ struct WhatIfHeadline {
 
     init(today: WhatIfSide.Results, alternative: WhatIfSide.Results) {
         headlineOfToday = today.diffSide.overview.headline
+        standingProblem = alternative.standingProblem
         if today.report.study.assessment.overload == nil {
             overload = alternative.report.study.assessment.overload?.verdict
         }
@@ -28,6 +30,12 @@ struct WhatIfHeadline {
     }
 
     func text(of cluster: DiffResult.Cluster) -> String {
+        let effect: String = effect(in: cluster)
+        guard let standingProblem, !effect.contains(standingProblem) else { return effect }
+        return "\(standingProblem); \(effect)"
+    }
+
+    private func effect(in cluster: DiffResult.Cluster) -> String {
         guard let alternative = cluster.alternative else { return cluster.summary }
         if let obstacle = alternative.obstacle { return "\(alternative.label) can't run: \(obstacle)" }
         let events = (cluster.figures ?? []).filter { $0.kind == .event }

@@ -51,6 +51,8 @@ struct WhatIfSide {
         var shardsDown: Int?
         /// The event of a question that has exactly one.
         var onlyEvent: Event?
+        /// See `OverviewHeadline.standingProblem`.
+        var standingProblem: String?
 
         fileprivate mutating func countShards(in faults: [FaultResult], _ assessment: Assessment) {
             shardsDown = faults.map { result in
@@ -111,6 +113,7 @@ struct WhatIfSide {
         }
         let report = try DiffSurvey.complete(survey.report(of: loaded, sets: sets))
         var results = Results(report: report, diffSide: DiffSide(report))
+        results.standingProblem = report.headline.standingProblem
         // Events are sorted worst first, so the worst of each kind is stored last.
         for event in report.study.events.reversed() {
             results.events[event.kind.rawValue] = Event(result: event.result, assessment: report.study.assessment)
@@ -134,15 +137,7 @@ struct WhatIfSide {
     private func simulateChain(_ simulation: ChainReader.Simulation, id: String, to results: inout Results)
         throws(Interrupted)
     {
-        var assessment = results.report.study.assessment
-        let faults: [FaultResult]
-        switch simulation {
-        case .kind(let kind): faults = try assessment.results(of: kind)
-        case .fault(let fault): faults = [try assessment.result(of: fault)]
-        case .scenario(let scenario, let model):
-            assessment = assessment.assessing(model)
-            faults = [try assessment.result(of: assessment.state.fault(of: scenario))]
-        }
+        let (faults, assessment) = try simulation.results(in: results.report.study.assessment)
         if question.chains.count == 1 { results.countShards(in: faults, assessment) }
         // The overview leaves out some events, such as spot interruptions of a cluster without spot workers.
         guard results.events[id] == nil else { return }
@@ -150,10 +145,24 @@ struct WhatIfSide {
         study.addEvents(of: faults)
         try study.findInterventions()
         guard let worst = study.events.first else { return }
+        results.standingProblem = results.standingProblem ?? OverviewHeadline(study: study, pending: []).standingProblem
         var event = results.report.event(worst)
         event.id = id
         results.diffSide.overview.events.append(event)
         results.events[id] = Event(result: worst.result, assessment: assessment)
         if case .scenario(let scenario, _) = simulation { try results.events[id]?.examineNetwork(of: scenario) }
+    }
+}
+
+extension ChainReader.Simulation {
+    /// The results, and the assessment that has their runs. A scenario may have a layout of its own.
+    func results(in cluster: Assessment) throws(Interrupted) -> (faults: [FaultResult], assessment: Assessment) {
+        switch self {
+        case .kind(let kind): return (try cluster.results(of: kind), cluster)
+        case .fault(let fault): return ([try cluster.result(of: fault)], cluster)
+        case .scenario(let scenario, let model):
+            let laidOut: Assessment = cluster.assessing(model)
+            return ([try laidOut.result(of: laidOut.state.fault(of: scenario))], laidOut)
+        }
     }
 }

@@ -161,6 +161,12 @@ package struct WhatIfSurvey {
                 let consequences = Consequences(today: tradeOffs.today, alternative: results)
                 add(consequences, of: alternative, question, to: &cluster)
                 cluster.notes?.insert(contentsOf: sides[index].lagNotes(with: results), at: 0)
+                if index == isPossible.lastIndex(of: true) {
+                    let search = FixSearch(
+                        options: options, input: input, today: loaded, words: alternative.words, command: command,
+                        gate: gate.vouching)
+                    try addNextStep(to: &cluster, results, search)
+                }
                 headline = WhatIfHeadline(today: tradeOffs.today, alternative: results)
                 headline.hasSaferRoles = alternative.hasSaferRoles && safeRoles == nil
                 if safeRoles != nil { cluster.alternative?.assumptions.append(Self.repairedRolesAssumption) }
@@ -191,15 +197,25 @@ package struct WhatIfSurvey {
         ).add(
             to: &cluster)
         cluster.notes?.insert(contentsOf: question.hints, at: 0)
-        // No step of the plan repairs a network.
-        let namedEvents = (cluster.figures ?? []).filter { figure in
-            ids.contains(figure.id) && consequences.alternative.events[figure.id]?.network == nil
-        }
-        if consequences.exceededLimit != nil {
-            cluster.alternative?.next = alternative.capacityCommand
-        } else if namedEvents.contains(where: { $0.after.isDown == true }), !question.takesPlan, !makesPlan {
-            cluster.notes?.append("For a lasting fix, the word plan tries the changes that the overview recommends.")
-            cluster.alternative?.next = command(["plan"] + words)
+        if consequences.exceededLimit != nil { cluster.alternative?.next = alternative.capacityCommand }
+    }
+
+    /// Adds the best fix to an answer about one event. Any other answer leads to such a question about its worst event.
+    private func addNextStep(to cluster: inout DiffResult.Cluster, _ results: WhatIfSide.Results, _ search: FixSearch)
+        throws
+    {
+        guard cluster.alternative?.next == nil, !makesPlan else { return }
+        let events: [DiffResult.Figure] = (cluster.figures ?? []).filter { $0.kind == .event }
+        if let event = results.onlyEvent, let diagnosis = events.first?.after.diagnosis {
+            let fix: EventFix? = try options.study(total: nil) { _ in
+                try search.fix(for: event.result, diagnosis, in: event.assessment)
+            }
+            cluster.alternative?.fix = fix
+            cluster.alternative?.next = fix?.command
+        } else if cluster.alternative?.events.isEmpty == true,
+            let worst = cluster.eventsToExplain.first(where: { $0.verdict == .worse || $0.after.isDown == true })
+        {
+            cluster.alternative?.next = command(search.words + [worst.id])
         }
     }
 

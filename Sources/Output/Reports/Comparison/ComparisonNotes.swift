@@ -54,6 +54,23 @@ struct ComparisonNotes {
         }
     }
 
+    /// The causes of the events' results, the most important first. With several alternatives, the worse ones lead.
+    var explanations: [String] {
+        guard clusters.count > 1 else { return clusters.flatMap(\.explanations) }
+        let worse: [DiffResult.Cluster] = clusters.filter { $0.eventsToExplain.first?.verdict == .worse }
+        return (worse.isEmpty ? table.clusters.suffix(1) : worse).compactMap { cluster in
+            cluster.explanations.first.map { "With \(cluster.alternative?.label ?? ""), \($0.lowercasedFirst)" }
+        }
+    }
+
+    /// The best fix for the event in question, or a sentence that says that there is none.
+    var fix: String? {
+        guard let alternative = alternatives.last(where: { $0.fix != nil }), let text = alternative.fix?.text else {
+            return nil
+        }
+        return clusters.count > 1 ? "With \(alternative.label): \(text)" : text
+    }
+
     /// Everything that is undecided or that could not be done. No screen leaves these out.
     private var openPoints: [String] {
         let obstacles = alternatives.compactMap { alternative in

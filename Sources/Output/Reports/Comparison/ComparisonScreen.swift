@@ -14,6 +14,7 @@ package struct ComparisonScreen {
     private struct Content {
         var changes: [String]
         var rows: [ComparisonTable.Row]
+        var explanations: [String]
         var details: [String]
         var findings: [String]
         /// The same findings without their consequences; nil once they have replaced the others.
@@ -65,6 +66,8 @@ package struct ComparisonScreen {
             } else if let brief = briefFindings {
                 findings = brief
                 briefFindings = nil
+            } else if explanations.count > 1 {
+                explanations.removeLast()
             } else if !details.isEmpty {
                 details = []
             } else if findings.count > 1 {
@@ -105,7 +108,9 @@ package struct ComparisonScreen {
     private func lines(of notes: ComparisonNotes) -> [StyledLine] {
         let isFull = isWide || !result.isWhatIf
         var content = Content(
-            changes: notes.changes, rows: isWide ? notes.table.allRows : notes.table.mainRows, details: notes.details,
+            changes: notes.changes, rows: isWide ? notes.table.allRows : notes.table.mainRows,
+            explanations: isFull || notes.table.isNarrowed ? notes.explanations : Array(notes.explanations.prefix(2)),
+            details: notes.details,
             findings: notes.findings(isFull: isFull), briefFindings: notes.findings(isBrief: true), notes: notes.notes,
             isNarrowed: notes.table.isNarrowed)
         let maxLines = Self.height - closingLines(width: Self.usualWidth).count
@@ -134,7 +139,8 @@ package struct ComparisonScreen {
         .compactMap(\.self)
         let linesBelowTable =
             paragraphs(summary.isEmpty ? [] : [summary.joined(separator: " ")])
-            + paragraphs(content.details + content.findings + notes.caveats(with: content.notes))
+            + paragraphs(content.explanations + content.details + content.findings)
+            + paragraphs(notes.caveats(with: content.notes) + [notes.fix])
         if !linesBelowTable.isEmpty { lines += [StyledLine()] + linesBelowTable }
         lines += fieldLines(of: notes, width: width)
         // A command is never wrapped, so that it can be copied.

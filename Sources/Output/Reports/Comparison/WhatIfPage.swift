@@ -38,9 +38,9 @@ struct WhatIfPage {
     }
 
     private func remarks(_ notes: ComparisonNotes) -> [String] {
-        [notes.table.legend, notes.unchanged, notes.assumed].compactMap(\.self) + notes.details
+        notes.explanations + [notes.table.legend, notes.unchanged, notes.assumed].compactMap(\.self) + notes.details
             + notes.clusters.flatMap(\.costSentences) + notes.findings(isFull: false) + notes.caveats(with: notes.notes)
-            + [notes.nextCommand.map { "Try: \($0)" }].compactMap(\.self)
+            + [notes.fix, notes.nextCommand.map { "Try: \($0)" }].compactMap(\.self)
     }
 
     private var dashboard: Dashboard {

@@ -52,7 +52,9 @@ struct RunDashboard {
             return "In \(Phrase.percent(unrecoveredFraction)) of runs, the cluster does not recover within \(horizon)"
         }
         if keyLossFraction > 0 { return "In \(Phrase.percent(keyLossFraction)) of runs, a shard loses keys" }
-        if status == .down, let harm = result.harm { return harm.capitalizedFirst }
+        if status == .down, let harm = result.harm {
+            return result.diagnosis == nil ? harm.capitalizedFirst : "The cluster does not survive this event"
+        }
         if let missed = expectations.first(where: { $0.verdict == .missed && DowntimeLimit($0) == nil }) {
             return "The expectation \(missed.expectation) is missed"
         }
@@ -87,9 +89,8 @@ struct RunDashboard {
 
     private var explanation: [String] {
         let page = RunPage(result: result, room: .file)
-        let cause = result.obstacles.first.map { "The most common reason is: \($0.why)." }
         let incident = contradictsIncident ? "The observed incident does not fit this forecast." : nil
-        let problems = [page.remainingProblemsText ?? cause, page.driftText, incident].compactMap(\.self)
+        let problems = page.causes + [page.fixText, page.driftText, incident].compactMap(\.self)
         let sentences = [expectations.summary].compactMap(\.self) + problems + (result.network?.notes ?? [])
         return sentences.isEmpty ? [result.question] : sentences
     }

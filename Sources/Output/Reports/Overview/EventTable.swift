@@ -23,12 +23,18 @@ struct EventTable {
 
     private var showsLostKeys: Bool { width >= 100 && events.contains { $0.lostShards != nil } }
 
-    /// Nil if the explanation would only repeat the columns.
-    private func explanation(of event: ClusterOverview.Event) -> String? {
-        if event.verdict.harm == "storageLost" { return nil }
-        let onlyLosesKeys =
-            event.lostShards != nil && event.downtime.unended == 0 && [nil, "keysLost"].contains(event.verdict.harm)
-        return showsLostKeys && onlyLosesKeys ? nil : event.mainExplanation
+    /// An earlier event of the table whose explanation holds for this one too, apart from the times.
+    private func eventWithSameCause(as index: Int) -> ClusterOverview.Event? {
+        let event: ClusterOverview.Event = events[index]
+        guard let diagnosis = event.diagnosis, !event.isHarmless, event.subjectClause(beside: event.words) == nil,
+            event.consequence == nil || event.isExplainedByConsequence
+        else { return nil }
+        return events[..<index].first { earlier in
+            guard let other = earlier.diagnosis, earlier.id != event.id, other.kind == diagnosis.kind,
+                other.cause == diagnosis.cause
+            else { return false }
+            return diagnosis.kind == .downtime ? other.noFailover == diagnosis.noFailover : other.text == diagnosis.text
+        }
     }
 
     var lines: [StyledLine] {
@@ -40,7 +46,14 @@ struct EventTable {
         var lines = [row(StyledLine(), columns.map { StyledLine($0.heading, .strong) }, in: columns)]
         for (index, event) in events.enumerated() {
             lines.append(row(StyledLine(event.label, event.style), columns.map { $0.cells[index] }, in: columns))
-            var clauses = [self.explanation(of: event), event.subjectClause(beside: names[index])]
+            if isWide, let earlier = eventWithSameCause(as: index) {
+                let line: StyledLine = lines[lines.count - 1] + StyledLine("  see \(earlier.id)", .muted)
+                if line.text.count <= width {
+                    lines[lines.count - 1] = line
+                    continue
+                }
+            }
+            var clauses = [event.mainExplanation, event.subjectClause(beside: names[index])]
             if !isWide { clauses.insert(event.limitClause, at: 0) }
             let explanation = clauses.compactMap(\.self).joined(separator: "; ")
             lines += StyledLine.paragraph(explanation, .muted, indent: labelWidth + 2, width: width)

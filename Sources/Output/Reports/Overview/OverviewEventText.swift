@@ -39,8 +39,20 @@ extension ClusterOverview.Event {
         return "the p99 of \(tailText) is \(tail > limit ? "over" : "near") the limit of \(limitText)"
     }
 
-    /// The action that ends the downtime, or the state that the event leaves; nil if there is nothing to say.
+    /// The cause, and the action that ends the downtime or the state that the event leaves; nil if it has none.
     var explanation: String? {
+        let clauses: [String] = [cause, aftermath].compactMap(\.self)
+        return clauses.isEmpty ? nil : clauses.joined(separator: "; ")
+    }
+
+    /// The diagnosis of an event that needs attention. A failure without a manual recovery has it in its `consequence`.
+    private var cause: String? {
+        guard let diagnosis, !isHarmless, !isExplainedByConsequence, diagnosis.kind != .harmless else { return nil }
+        guard diagnosis.kind == .downtime else { return diagnosis.text }
+        return diagnosis.noFailover.map { "\(diagnosis.brief); \($0)" } ?? diagnosis.brief
+    }
+
+    private var aftermath: String? {
         let text = isHarmless ? consequence ?? "" : thenColumn
         guard !text.isEmpty else { return nil }
         guard then != nil, ends == .afterAction else { return text }

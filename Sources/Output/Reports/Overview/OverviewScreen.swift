@@ -36,12 +36,17 @@ package struct OverviewScreen {
         return heading + table + notes.flatMap { labelled($0.label, $0.style, $0.text) }
     }
 
-    /// The forecasts, the plan and the next command.
+    /// The forecasts, the plan and the next command. If the screen is full, the clients and then the warnings that the
+    /// plan leaves are shown only by `-o wide`.
     var laterLines: [StyledLine] {
-        let forecastLines = forecasts
-        let closingLines = plan + assumptions + samplingCaveat + nextSteps
-        let hasRoomForBlankLine = eventLines.count + forecastLines.count + closingLines.count < Self.height
-        return forecastLines + (hasRoomForBlankLine ? [StyledLine()] : []) + closingLines
+        let room: Int = Self.height - eventLines.count
+        let versions: [[StyledLine]] = [(true, true), (false, true), (false, false)].map { hasClients, hasWarnings in
+            let forecastLines = forecasts(hasClients: hasClients)
+            let closingLines = plan(hasWarnings: hasWarnings) + assumptions + samplingCaveat + nextSteps
+            let hasRoomForBlankLine = forecastLines.count + closingLines.count < room
+            return forecastLines + (hasRoomForBlankLine ? [StyledLine()] : []) + closingLines
+        }
+        return versions.first { $0.count <= room } ?? versions[versions.count - 1]
     }
 
     static func whereFilesAre(_ patch: String?) -> String {
@@ -121,13 +126,13 @@ package struct OverviewScreen {
         return .init(status: .ok, text: "capacity: the \(growth.what) is \(state) \(when)\(caveat)")
     }
 
-    private var forecasts: [StyledLine] {
+    private func forecasts(hasClients: Bool) -> [StyledLine] {
         let year = cluster.year.map {
             "\(YearFormat.time(minutes: $0.downtimeMinutes)) of downtime (\(YearFormat.availability($0.availability)) "
                 + "available). More: rehearse availability"
         }
         // Two lines, less the room that wrapping wastes.
-        let clients = cluster.applicationLine(room: 2 * (width - labelWidth) - 12)
+        let clients = hasClients ? cluster.applicationLine(room: 2 * (width - labelWidth) - 12) : nil
         let problems = cluster.problems.map {
             "\(Phrase.count($0.count, "problem")) in the input. More: rehearse check"
         }
@@ -138,12 +143,13 @@ package struct OverviewScreen {
         ].flatMap(\.self)
     }
 
-    private var plan: [StyledLine] {
-        guard let plan = cluster.plan else { return [] }
+    private func plan(hasWarnings: Bool) -> [StyledLine] {
+        guard var plan = cluster.plan else { return [] }
         let outcome = plan.outcome(yearBefore: cluster.year, hasSteps: !cluster.fixes.isEmpty)
         let steps = cluster.fixes.flatMap {
             labelled("[\($0.id)]", .good, cluster.line(for: $0, width: width - 4), indent: 4)
         }
+        if !hasWarnings { plan.left.removeAll { $0.status != .down } }
         var remarks = (plan.cautions ?? []) + plan.leftovers
         if !isRolloutCheap, let rollout = plan.rollout { remarks.append(rollout) }
         remarks += plan.notes

@@ -40,7 +40,9 @@ extension DiffResult: Reportable {
             provenance: basis.provenance(command: command)
         ).fill(&report)
         report.sections = clusters.map { cluster in
-            var blocks: [Report.Block] = (cluster.costSentences + (cluster.notes ?? [])).map { .paragraph($0) }
+            var blocks: [Report.Block] = (cluster.explanations + cluster.costSentences + (cluster.notes ?? [])).map {
+                .paragraph($0)
+            }
             if !cluster.items().isEmpty { blocks.append(.list(cluster.items().map { "\($0.label): \($0.text)" })) }
             let tables = [
                 (Self.eventColumns, eventRows(cluster)), (Self.sizeColumns, sizeRows(cluster)),
@@ -69,6 +71,7 @@ extension DiffResult: Reportable {
             let parts = [
                 findingLines, Self.table(Self.eventColumns, eventRows(cluster)),
                 cluster.changes.contains { $0.undecided == true } ? [undecidedFootnote] : [],
+                cluster.explanations.map { "- \(MarkdownText.escaped($0))" },
                 Self.table(Self.sizeColumns, sizeRows(cluster)),
                 Self.table(Self.yearColumns, yearRows(cluster)),
                 Self.table(Self.fieldColumns, isWide ? cluster.fieldRows : []),

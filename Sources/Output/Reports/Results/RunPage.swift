@@ -101,22 +101,35 @@ struct RunPage {
 
     /// The problems that remain at the end. They come first, whatever went well before.
     private var remains: [Report.Section] {
-        [remainingProblemsText, driftText].compactMap(\.self).map { Report.Section("", [.answer($0)]) }
+        (causes + [driftText].compactMap(\.self)).map { Report.Section("", [.answer($0)]) }
     }
 
     var driftText: String? { result.drift.map { "The cluster is less safe than before: \($0.words)." } }
 
-    var remainingProblemsText: String? {
+    /// The diagnosis, and the state at the end of the runs. Results of earlier releases have only the latter.
+    var causes: [String] {
+        guard var diagnosis = result.diagnosis, diagnosis.kind != .harmless else {
+            return [endStateText].compactMap(\.self)
+        }
+        guard diagnosis.kind != .failure else { return ["Why it fails: \(diagnosis.paragraph)"] }
+        if result.remains != nil { diagnosis.remains = nil }
+        return ["Why: \(diagnosis.paragraph)", endStateText].compactMap(\.self)
+    }
+
+    private var endStateText: String? {
         guard let remains = result.remains else { return nil }
         let affectedRuns = remains.wrong ?? runCount
         // If the runs end with different problems, such as other random victims, the sentence is only an example.
         let isExample = remains.count < remains.of
-        guard affectedRuns < runCount else {
-            return isExample ? "Something is wrong at the end, for example: \(remains.sentence)" : remains.sentence
-        }
-        var lead = "In \(Phrase.percent(Double(affectedRuns) / Double(runCount))) of runs"
-        if isExample { lead += " something is wrong at the end, for example" }
-        return "\(lead): \(remains.sentence)"
+        guard affectedRuns < runCount else { return isExample ? "In one run: \(remains.sentence)" : remains.sentence }
+        let fraction: String = Phrase.percent(Double(affectedRuns) / Double(runCount))
+        return "In \(fraction) of runs\(isExample ? ", for example" : ""): \(remains.sentence)"
+    }
+
+    /// The best fix and its effect, or a sentence that says that there is none.
+    var fixText: String? {
+        if let change = result.advice.change { return BestChangeText(change).summary }
+        return result.fix.map { fix in fix.text + (fix.command.map { " Try: \($0)" } ?? "") }
     }
 
     // MARK: The answer
@@ -136,22 +149,25 @@ struct RunPage {
             ("But then \(ResidualRiskText.withoutPod) in", probabilities.withoutPod),
             ("But the drain hangs, because a PodDisruptionBudget blocks an eviction, in", probabilities.undrained),
         ])
-        let recovery = residualRisks.isEmpty ? "The cluster has recovered within" : "Every slot is served again within"
+        let recovery =
+            residualRisks.isEmpty || hasStuckServers
+            ? "The cluster has recovered within" : "Every slot is served again within"
         let outcomes = [
             ("A replica is promoted in", probabilities.promoted),
             ("\(recovery) \(horizon) in", probabilities.recovered),
         ]
-        var statements = [result.network?.summary, remainingProblemsText, downtimeText, driftText].compactMap(\.self)
+        var statements = ([result.network?.summary, downtimeText] + causes + [driftText]).compactMap(\.self)
         for (text, share) in outcomes + residualRisks {
             guard let value = share.value else { continue }
             let interval = share.interval.map { " (95 %: \(Amounts.percents($0)))" } ?? ""
             statements.append("\(text) \(Phrase.percent(value)) of runs\(interval).")
         }
-        if let mainObstacle = result.obstacles.first {
-            statements.append("If the cluster does not recover, the most common reason is: \(mainObstacle.why).")
-        }
+        if result.advice.change == nil, let fixText { statements.append(fixText) }
         return statements + result.related.map { "\($0.question) Run \($0.command)" }
     }
+
+    /// Some run serves every slot at the end, and yet has not recovered.
+    private var hasStuckServers: Bool { probabilities.recovered.count + result.outage.anySlot.unended < runCount }
 
     var hasDowntime: Bool {
         let outage = result.outage.anySlot
@@ -185,7 +201,9 @@ struct RunPage {
             ("  but the drain hangs: a PodDisruptionBudget blocks it", probabilities.undrained),
         ])
         // Don't say "recovered" if something is still missing.
-        let recovery = residualRisks.isEmpty ? "The cluster has recovered within" : "Every slot is served again within"
+        let recovery =
+            residualRisks.isEmpty || hasStuckServers
+            ? "The cluster has recovered within" : "Every slot is served again within"
         let outcomes =
             occurring([("A replica is promoted", probabilities.promoted)]) + [
                 ("\(recovery) \(compactHorizon)", probabilities.recovered)
@@ -196,15 +214,8 @@ struct RunPage {
                 share.interval.map { "(95 %: \(Amounts.percents($0)))" } ?? "",
             ]
         }
-        let explanation: [Report.Block] = noFailoverText.map { [.line($0)] } ?? []
+        let explanation: [Report.Block] = probabilities.promoted.count == 0 ? [.line("No replica is promoted.")] : []
         return plainSection("Outcome", explanation + [.table([], rows, left: [0, 2])])
-    }
-
-    private var noFailoverText: String? {
-        guard probabilities.promoted.count == 0 else {
-            return result.noFailover.map { "Most runs have no failover: \($0)." }
-        }
-        return "No replica is promoted\(result.noFailover.map { ": \($0)" } ?? "")."
     }
 
     /// The section on a rolling restart or a drain.
@@ -273,7 +284,7 @@ struct RunPage {
                     lead: "Not recovered within \(compactHorizon)",
                     ": \(Digits.grouped(unrecoveredRuns)) of \(Digits.grouped(runCount)), because of"),
                 .table([], rows, left: [2]),
-            ])
+            ] + (endStateText.map { causes.contains($0) ? [] : [.paragraph($0)] } ?? []))
     }
 
     // MARK: Stages
@@ -338,7 +349,12 @@ struct RunPage {
         return plainSection("Sensitivity", blocks)
     }
 
-    private var closing: [String] { [precisionText, envelope.guesses, placementHint, timelineHint].compactMap(\.self) }
+    private var closing: [String] {
+        [
+            result.fix == nil || room == .file ? nil : fixText, precisionText, envelope.guesses, placementHint,
+            timelineHint,
+        ].compactMap(\.self)
+    }
 
     private var path: String { envelope.path ?? "MODEL" }
 

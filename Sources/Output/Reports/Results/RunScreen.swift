@@ -7,7 +7,7 @@ import Wording
 struct RunScreen {
     /// The optional parts of the screen, the most important first.
     private enum Detail: CaseIterable {
-        case causes, assumptions, requests, mainStages, nextLoss, worstShard, estimates, storage, shards, reads,
+        case assumptions, requests, mainStages, nextLoss, worstShard, estimates, storage, shards, reads,
             allStages
     }
 
@@ -58,8 +58,7 @@ struct RunScreen {
         if details.contains(.worstShard), page.worstShardDiffers {
             linesAboveOutcomes.append("The worst shard: \(summary(of: result.outage.worstSlot))")
         }
-        linesAboveOutcomes += [page.remainingProblemsText, page.driftText]
-        if details.contains(.causes) { linesAboveOutcomes.append(mainCause) }
+        linesAboveOutcomes += [page.driftText]
         linesAboveOutcomes += [page.workText, costs.dataLoss]
         var sideEffects: [String?] = []
         if details.contains(.requests) { sideEffects += result.requests.map(RequestsSection.init)?.summary ?? [] }
@@ -67,7 +66,8 @@ struct RunScreen {
         if details.contains(.storage) { sideEffects += [costs.stalls, costs.falseFailovers] }
         if details.contains(.reads) { sideEffects.append(costs.reads) }
         if details.contains(.assumptions) { sideEffects += [costs.emptyDataset, costs.minReplicas] }
-        return [downtime] + lines(linesAboveOutcomes) + page.ends.blocks + lines(sideEffects)
+        return [downtime] + page.causes.map { .paragraph($0) } + lines(linesAboveOutcomes) + page.ends.blocks
+            + lines(sideEffects)
     }
 
     private func lines(_ texts: [String?]) -> [Report.Block] { texts.compactMap(\.self).map { .line($0) } }
@@ -93,18 +93,10 @@ struct RunScreen {
         return parts.joined(separator: ", ")
     }
 
-    /// The most common reason why runs don't recover. Nil if there is none, or if `remainingProblemsText` already gives
-    /// the only reason.
-    private var mainCause: String? {
-        let isAlreadyStated = result.obstacles.count == 1 && result.remains != nil
-        guard let cause = result.obstacles.first, !isAlreadyStated else { return nil }
-        return "Main cause, in \(Phrase.count(cause.share.count, "run")): \(cause.why)"
-    }
-
     private func closing(with details: [Detail]) -> [String] {
         let remedies: [String] = [
             page.intervention.sentence.map { "Manual recovery: \($0)" },
-            result.advice.change.map { BestChangeText($0).summary },
+            page.fixText,
         ].compactMap(\.self)
         let estimates: [String?] = details.contains(.estimates) ? [page.envelope.guesses, page.placementHint] : []
         let wideHint =

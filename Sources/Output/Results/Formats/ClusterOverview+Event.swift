@@ -54,6 +54,7 @@ extension ClusterOverview {
         @OmittedIfNil package var notSimulated: Int?
         /// The state that it leaves, or the action that ends it, as a clause.
         @OmittedIfNil package var consequence: String?
+        @OmittedIfNil package var diagnosis: Diagnosis?
         @OmittedIfNil package var drift: RoleDrift?
         /// The median run. It is present only with `--report FILE.html` and up to 24 servers.
         @OmittedIfNil package var example: Example?

@@ -22,6 +22,7 @@ extension DiffResult {
             @OmittedIfNil package var isDown: Bool?
             /// The time until the first limit is reached, if the workload grows.
             @OmittedIfNil package var months: Double?
+            @OmittedIfNil package var diagnosis: Diagnosis?
 
             package init(
                 text: String, value: Double? = nil, effect: String? = nil, detail: String? = nil, isDown: Bool? = nil,
@@ -115,6 +116,7 @@ extension DiffResult {
         @OmittedIfNil package var obstacle: String?
         /// A command that helps to get past that obstacle, or past a failure that the answer shows.
         @OmittedIfNil package var next: String?
+        @OmittedIfNil package var fix: EventFix?
         /// The peak of the cluster without the change, as a multiple of its normal load; omitted if it has none.
         @OmittedIfNil package var peak: Double?
 

@@ -183,6 +183,9 @@ package struct RunResult: CommandResult {
     @OmittedIfNil package var status: ClusterOverview.Status?
     /// The harm as a clause; omitted if there is none.
     @OmittedIfNil package var harm: String?
+    @OmittedIfNil package var diagnosis: Diagnosis?
+    /// The result of the search for a fix, if there is no `bestChange`.
+    @OmittedIfNil package var fix: EventFix?
     /// The probability of each state at the horizon.
     package var probabilities: Probabilities
     /// The downtime, in ms.
@@ -234,7 +237,7 @@ package struct RunResult: CommandResult {
     @OmittedIfNil package var stagesMean: String?
     /// Sentences to read before the figures, such as that the lost worker runs no server.
     @OmittedIfNil package var caveats: [String]?
-    /// The reason why most runs have no failover, if the server is back before one can start.
+    /// The reason why most runs have no failover.
     @OmittedIfNil package var noFailover: String?
     /// Set if the scenario only drops some packets, or cuts links between servers.
     @OmittedIfNil package var network: NetworkEffect?

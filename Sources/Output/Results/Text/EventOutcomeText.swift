@@ -35,6 +35,12 @@ extension ClusterOverview.Event {
         [consequence ?? consequenceInOldResult, drift?.words ?? ""].filter { !$0.isEmpty }.joined(separator: "; ")
     }
 
+    /// Whether `consequence` only repeats the diagnosis.
+    package var isExplainedByConsequence: Bool {
+        guard let diagnosis, then == nil else { return false }
+        return diagnosis.kind == .failure || consequence == diagnosis.text
+    }
+
     /// Results of earlier releases have no sentence, so the most serious consequences are read from their numbers.
     private var consequenceInOldResult: String {
         if ends == .alone, downtime.unended > 0 {

@@ -81,6 +81,7 @@ extension ClusterSimulation {
     /// Brings a dead process back after `delay`.
     func scheduleStart(_ p: Int, after delay: Int64, newAddress: Bool) {
         if newAddress { network.addresses.vacate(p) }
+        comebacks[p].startsAt = events.now + delay
         events.schedule(.start(Int16(p), generation: processes[p].generation), at: events.now + delay)
     }
 

@@ -48,6 +48,7 @@ extension ClusterSimulation {
     /// readSyncBulkPayload with an RDB of an unknown version. The replica tries again, and fails each time.
     func failSync(_ r: Int) {
         note(r, "can't read the RDB of its master's version")
+        comebacks[r].fail(.unreadableData)
         if !traits[r].format.keepsKeysIfSyncFails {
             links[r].wasEmptied = links[r].wasEmptied || holdsShard(r)
             dropData(of: r)
@@ -158,7 +159,7 @@ extension ClusterSimulation {
     /// Whether its dataset survives a restart, in an AOF or a snapshot.
     func keepsDatasetInFiles(_ p: Int) -> Bool {
         !storage.lost(of: p).contains(.dataset)
-            && (nodes[p].conf.appendOnly || nodes[p].conf.savePoints || links[p].history.savedEnd != nil)
+            && (nodes[p].conf.appendOnly || nodes[p].conf.savePoints || links[p].history.hasSavedKeys)
     }
 
     /// Shards, by master, whose keys no server has at the horizon. A server that is down counts with its files. Keys
@@ -167,7 +168,10 @@ extension ClusterSimulation {
         let movesSlots = scenario?.timeline.contains { if case .moveSlots = $0.action { true } else { false } } ?? false
         guard !movesSlots else { return [] }
         return (0..<shape.masters).filter { shard in
-            guard links[shard].hadDataset, model.initialState.part(ofMaster: shard) != nil else { return false }
+            guard links[shard].hadDataset, let part = model.initialState.part(ofMaster: shard) else { return false }
+            // Any other copy is overwritten once its server follows the empty master.
+            let master: Int = availability.servers[part]
+            if master >= 0, Int(links[master].shard) == shard, !holdsShard(master) { return true }
             let hasCopy = (0..<count).contains { p in
                 links[p].dataset == Int16(shard) && (processes[p].isAlive || keepsDatasetInFiles(p))
             }

@@ -77,6 +77,9 @@ struct History: BitwiseCopyable {
     /// The offset at which dump.rdb ends; nil if there is no file.
     var savedEnd: Int64? { savedID == Self.noID ? nil : savedOffset }
 
+    /// Whether dump.rdb has the shard's keys. The file of the first sync, at offset 0, is older than all of them.
+    var hasSavedKeys: Bool { (savedEnd ?? 0) > 0 }
+
     /// A replica resumes at the offset of its file.
     mutating func restore() {
         restart(as: savedID)

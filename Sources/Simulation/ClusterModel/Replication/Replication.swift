@@ -335,6 +335,8 @@ extension ClusterSimulation {
         if partial { links[r].partialSyncs += 1 } else { links[r].fullSyncs += 1 }
         links[r].connectedAt = events.now
         if source >= 0 {
+            if !processes[r].shutdownRequested { comebacks[r].succeed() }
+            if partial { links[r].dataset = links[Int(source)].dataset }
             links[r].flow.failures = 0
             links[Int(source)].flow.failures = 0
         }

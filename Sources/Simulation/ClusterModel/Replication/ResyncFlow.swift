@@ -162,10 +162,12 @@ extension ClusterSimulation {
 
     /// Some server is saving, loading or copying its data, so a cluster that has not settled may still do so.
     package var isMovingData: Bool {
-        hasDatasets
-            && (0..<count).contains { p in
-                let isCopying = processes[p].state == .running && links[p].state.awaitsDataset
-                return isCopying || processes[p].state == .loading || processes[p].shutdownRequested
-            }
+        hasDatasets && (0..<count).contains { isLoadingData($0) || processes[$0].shutdownRequested }
+    }
+
+    /// The server loads its files, or is in a full resync.
+    func isLoadingData(_ p: Int) -> Bool {
+        processes[p].state == .loading || (processes[p].state == .running && links[p].state.awaitsDataset)
+            || (processes[p].isAlive && isLoadingRDB(p))
     }
 }

@@ -123,9 +123,11 @@ extension ClusterSimulation {
             retryStart(p, at: end)
         case .damaged:
             note(p, "refuses to start: two servers wrote to its AOF, which is damaged")
+            comebacks[p].fail(.damagedAOF)
             pods?.processEnded(self, p)
         case .refused:
             note(p, "refuses to start: nodes.conf is already used by a different Redis Cluster node")
+            comebacks[p].fail(.lockedFiles)
             if let pods {
                 pods.processEnded(self, p)
             } else {
@@ -136,6 +138,7 @@ extension ClusterSimulation {
     }
 
     private func retryStart(_ p: Int, at time: Int64) {
+        comebacks[p].startsAt = time
         guard time < ClusterSimulation.never else { return }
         events.schedule(.start(Int16(p), generation: processes[p].generation), at: time)
     }

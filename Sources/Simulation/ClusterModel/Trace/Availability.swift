@@ -125,7 +125,10 @@ extension ClusterSimulation {
                 // The offset so far must be stored while the old value of `availability.acceptsWrites` still applies.
                 updateOffset(p, at: time)
                 availability.setGrows(p, isWritable)
-                if isWritable { countUnwritten(p) }
+                if isWritable {
+                    countUnwritten(p)
+                    comebacks[p].succeed()
+                }
             }
             guard nodes[p].isMaster, answersReads(p, at: time), isWithMajority(p, at: time) else { continue }
             for part in bus.slots.span(of: nodes[p].table.peers[0].slots)
@@ -141,6 +144,7 @@ extension ClusterSimulation {
         }
         availability.endScan(at: time)
         countShards(at: time)
+        updateDelay(at: time)
     }
 
     /// Adds the replicas to the scan, for the parts without a master that answers reads.

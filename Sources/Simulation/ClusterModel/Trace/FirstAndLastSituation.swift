@@ -40,7 +40,7 @@ extension ClusterSimulation {
             workers: workers.enumerated().map { unusable.contains($0.offset) ? nil : $0.element }, shards: shards)
     }
 
-    private func workerName(_ index: Int) -> String? {
+    func workerName(_ index: Int) -> String? {
         guard index >= 0 else { return nil }
         switch model.deployment {
         case .processes(let processes): return processes.hosts[index]

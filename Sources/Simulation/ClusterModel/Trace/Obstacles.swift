@@ -10,6 +10,9 @@ extension ClusterSimulation {
     /// The most fundamental cause: first those of the whole cluster, then those of one part that refuses writes.
     func obstacle() -> Outcome.Obstacle {
         if neverForms { return .neverFormed }
+        if outcome.servesAgain {
+            return (0..<count).contains(where: isStoppedByProbe) ? .stoppedByProbe : .serverMissing
+        }
         let inOneSecond = events.now + .seconds(1)
         let hanging = (0..<count).filter { processes[$0].isAlive && processes[$0].busyUntil > inOneSecond }
         if let p = hanging.first {
@@ -80,11 +83,11 @@ extension ClusterSimulation {
 
     /// Probes keep a current or former server of the part from starting.
     private func isProbeLooping(_ part: Int) -> Bool {
-        guard let pods else { return false }
-        return (0..<count).contains { p in
-            !isRunning(p) && pods.isProbeLooping(p)
-                && isInInitialShard(p, of: part)
-        }
+        (0..<count).contains { !isRunning($0) && isStoppedByProbe($0) && isInInitialShard($0, of: part) }
+    }
+
+    private func isStoppedByProbe(_ p: Int) -> Bool {
+        [.livenessProbe, .startupProbe].contains(absence(of: p)?.reason)
     }
 
     /// The running process that claims the part, if any.
@@ -143,7 +146,7 @@ extension ClusterSimulation {
     }
 
     /// Whether the node table of `p` has the current address of `q`.
-    private func knowsAddress(_ p: Int, of q: Int) -> Bool {
+    func knowsAddress(_ p: Int, of q: Int) -> Bool {
         let index = nodes[p].table.index(of: processes[q].nodeID)
         return index != noPeer && nodes[p].table.peers[Int(index)].address == network.addresses[q]
     }
@@ -190,7 +193,7 @@ extension ClusterSimulation {
     }
 
     /// The process's worker has no power, or is unreachable.
-    private func workerIsLost(of p: Int) -> Bool {
+    func workerIsLost(of p: Int) -> Bool {
         if let pods { return pods.isLost(worker: network.host(of: p)) }
         return !processes[p].isAlive && network.addresses.isSilent(network.addresses[p])
     }
@@ -203,12 +206,10 @@ extension ClusterSimulation {
         note(noProcess, at: horizon, "not recovered: " + reasons.joined(separator: "; "))
     }
 
-    /// Adds trace lines for replicas that wait for their master at an unused address: Redis does not follow a
-    /// new address that it learns by gossip alone; Valkey does (#965).
+    /// Adds trace lines for replicas that wait for their master at an unused address.
     func traceStrandedReplicas(at horizon: Int64) {
-        for p in 0..<count where isRunning(p) && nodes[p].isReplica && !nodes[p].replication.linkUp {
+        for p in 0..<count where followsUnusedAddress(p) {
             let source = nodes[p].replication.following
-            guard source != noAddress, network.addresses.resident(at: source) < 0 else { continue }
             note(p, at: horizon, "has no link to its master: it still follows \(bus.addresses[Int(source)].ip)")
         }
     }

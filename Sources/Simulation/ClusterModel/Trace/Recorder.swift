@@ -139,6 +139,10 @@ extension Observation.Kind {
         }
     }
 
+    fileprivate var isStageOfElection: Bool {
+        self == .electionScheduled || self == .cannotFailover || self == .electionWon || self == .takenOver
+    }
+
     /// Whether a master may start accepting writes after this observation.
     var mayBeginService: Bool {
         switch self {
@@ -167,6 +171,7 @@ extension ClusterSimulation {
         recorder.keep(observation, sinceFault, p)
         trace(observation, by: p, at: sinceFault)
         tally(observation, p)
+        if observation.kind.isStageOfElection { updateDelay(at: time) }
         if observation.kind == .demoted, faults.isReturning(p) { reach(.demoted, sinceFault) }
         if !faults.isVictim(p) { recordMilestones(observation, sinceFault) }
     }
@@ -225,6 +230,7 @@ extension ClusterSimulation {
             countUnwrittenAtHorizon(p)
         }
         tallyService(at: horizon)
+        tallyDelays(at: horizon)
         tallyTraffic()
         outcome.victims = (0..<count).filter {
             faults.isVictim($0) || faults.restarts.hasHit($0) || pods?.wasRolled($0) == true
@@ -238,16 +244,18 @@ extension ClusterSimulation {
             processes[p].state == .running && !faults.isVictim(p) && !nodes[p].stateIsOk
         }
         if isFailingAgain { outcome[.healed] = -1 }
-        let emptiedShardCount = emptiedShards.count
-        outcome[.shardsEmptied] = Double(emptiedShardCount)
-        if emptiedShardCount > 0 { outcome.missing.insert(.keys) }
+        outcome.emptiedShards = emptiedShards
+        outcome[.shardsEmptied] = Double(outcome.emptiedShards.count)
+        if !outcome.emptiedShards.isEmpty { outcome.missing.insert(.keys) }
+        tallyAbsences()
         outcome[.serversAway] = Double(serversAway)
         outcome.awayServersCanResync = awayServersCanResync
         outcome[.fatalMachines] = Double(fatalWorkers.count)
         // A master that every resync kills may be up just now, but its downtime never ends.
         if resyncFailure(repeated: 2) == .masterMemory { outcome.unservedAtHorizon = true }
         let failure = resyncFailure(repeated: 1)
-        outcome.recovered = !outcome.unservedAtHorizon && areAllMembersOK && failure == nil
+        outcome.servesAgain = !outcome.unservedAtHorizon && areAllMembersOK && failure == nil
+        outcome.recovered = outcome.servesAgain && outcome.absences(.stuck).isEmpty
         if !mastersWithoutReplica.isEmpty { outcome.missing.insert(.replica) }
         if (0..<count).contains(where: { intermediateSource(of: $0) != nil }) { outcome.missing.insert(.successor) }
         if pods?.hasStuckPods == true { outcome.missing.insert(.pod) }

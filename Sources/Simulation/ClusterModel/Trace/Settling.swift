@@ -22,11 +22,6 @@ extension ClusterSimulation {
         }
     }
 
-    /// A kubelet is at work on a pod's volumes, image or sandbox. That may take long, but it ends, or fails.
-    package var isStartingPod: Bool {
-        pods?.pods.contains { $0.phase == .starting && now < $0.startsAt && $0.startsAt < Self.never } ?? false
-    }
-
     /// Some container has started within this many ns.
     package func hasRestartedServer(within time: Int64) -> Bool {
         pods?.pods.contains { $0.containerSince > now - time } ?? false

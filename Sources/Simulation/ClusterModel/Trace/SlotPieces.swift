@@ -37,7 +37,7 @@ extension ClusterSimulation {
     }
 
     /// Masters whose slots had a replica when the cluster was created, and that have none in sync any more.
-    var mastersWithoutReplica: [Int] {
+    package var mastersWithoutReplica: [Int] {
         var masters: [Int] = []
         for part in bus.slots.layout.parts.indices where shape.hasReplicas(firstMaster(ofPart: part)) {
             let server = availability.servers[part]

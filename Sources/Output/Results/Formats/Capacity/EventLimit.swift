@@ -16,6 +16,8 @@ package struct EventLimit: Codable, Sendable {
     package var consequence: String
     /// True if the downtime is over its limit today, so that the event only recovers up to this point.
     @OmittedIfNil package var overDowntimeLimit: Bool?
+    /// The diagnosis of the event just beyond this point; omitted if a limit of the capacity comes first.
+    @OmittedIfNil package var diagnosis: Diagnosis?
 
     package init(
         id: String, factor: Double? = nil, usedMemory: Double, months: Double? = nil, date: String? = nil,

@@ -37,10 +37,9 @@ package struct EndState: Sendable, Equatable {
         let runs = result.runs.filter { !$0.isRecovered || !$0.outcome.missing.isEmpty }
         self.init(
             try assessment.effort.concurrently(Array(runs.prefix(SampleSize(assessment.model).pilotRuns))) { run in
-                let scenario = StandardFaults(assessment.model).scenario(of: run.fault, horizon: run.length)
                 let simulation = assessment.simulation(repeating: run)
                 let outcome = simulation.replicate(run.outcome.runNumber)
-                return EndStateReader(assessment.model, scenario).sentence(simulation, outcome)
+                return EndStateReader(assessment.model).sentence(simulation, outcome)
             })
     }
 }

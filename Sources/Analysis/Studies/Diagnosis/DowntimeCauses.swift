@@ -1,0 +1,150 @@
+package import ClusterModel
+import DiscreteEvent
+import Kubernetes
+import RedisCluster
+import SystemModel
+import Wording
+
+/// The parts of one run's downtime.
+package struct DowntimeCauses {
+    package struct Stage {
+        /// Its text begins with its time.
+        package let cause: Cause
+        /// In ns.
+        package let time: Double
+    }
+
+    /// In the order in which they first occur. Never empty.
+    package let stages: [Stage]
+    package let longest: Stage
+    /// Nil if most of the downtime ends with a failover, or needs none.
+    package let noFailover: Cause?
+    /// The key of `--set` for the estimate behind more than half of the downtime; nil if there is none.
+    package let estimate: String?
+
+    /// The three longest stages at most, without those below 5 % of the total.
+    package var mainStages: [Stage] {
+        let times: [Double] = stages.map(\.time).sorted(by: >)
+        let shortest: Double = max(0.05 * times.reduce(0, +), times[min(2, times.count - 1)])
+        return stages.filter { $0.time >= min(shortest, longest.time) }
+    }
+}
+
+extension CauseReader {
+    /// Nil if writes never wait.
+    package func downtime(of outcome: Outcome) -> DowntimeCauses? {
+        func total(_ delays: [Delay]) -> Double { Double(delays.reduce(0) { $0 + $1.time }) }
+        var firstDelays: [Delay] = []
+        for delay in outcome.delays where !firstDelays.contains(where: { $0.reason == delay.reason }) {
+            firstDelays.append(delay)
+        }
+        let stages: [DowntimeCauses.Stage] = firstDelays.map { delay in
+            let time: Double = total(outcome.delays.filter { $0.reason == delay.reason })
+            var cause: Cause = cause(of: delay, lasting: time, in: outcome)
+            cause.text = "\(Self.time(time)) \(cause.text)"
+            cause.servers = [delay.server]
+            return DowntimeCauses.Stage(cause: cause, time: time)
+        }
+        guard let longest = stages.indices.max(by: { stages[$0].time < stages[$1].time }) else { return nil }
+        let hindered: [Delay] = outcome.delays.filter { $0.hindrance != nil }
+        let mainHindered: Delay? = hindered.max { $0.time < $1.time }
+        var noFailover: Cause?
+        if let delay = mainHindered, let hindrance = delay.hindrance,
+            !outcome.promoted || 2 * total(hindered) > total(outcome.delays)
+        {
+            let isUnnoticed: Bool = delay.reason == .master(.cutOff) && hindrance.kind == .notDetected
+            noFailover = isUnnoticed ? unnoticedCut(delay) : cause(of: hindrance)
+        }
+        let dominates: Bool = 2 * stages[longest].time > total(outcome.delays)
+        return DowntimeCauses(
+            stages: stages, longest: stages[longest], noFailover: noFailover,
+            estimate: dominates ? estimate(behind: firstDelays[longest].reason, lasting: stages[longest].time) : nil)
+    }
+
+    /// The text follows a time, as in "0.9 s to elect a replica".
+    private func cause(of delay: Delay, lasting time: Double, in outcome: Outcome) -> Cause {
+        let id: String = "\(delay.reason)"
+        let timeout: [String] = ["cluster-node-timeout"]
+        let isSingle: Bool = outcome.promotions < 2
+        switch delay.reason {
+        case .detection:
+            let failures: String = isSingle ? "the failure" : "the failures"
+            return Cause(id, "to detect \(failures) (cluster-node-timeout is \(nodeTimeout))", settings: timeout)
+        case .election:
+            guard outcome.elections > outcome.promotions, time > 4e6 * Double(model.conf.nodeTimeout) else {
+                return Cause(id, "to elect \(isSingle ? "a replica" : "replicas")")
+            }
+            return Cause(id, "to repeat a failed election (which waits 4 node timeouts)", settings: timeout)
+        case .handover:
+            return Cause(id, "for \(isSingle ? "a manual failover" : "\(outcome.promotions) manual failovers")")
+        case .startDelay: return Cause(id, "until the restarted master accepts writes")
+        case .failFlag:
+            return Cause(id, "until the returned master's FAIL flag expires (2 node timeouts)", settings: timeout)
+        case .newAddresses: return Cause(id, "until the servers find each other's new addresses")
+        case .clusterDown: return Cause(id, "until all masters have cluster_state:ok again")
+        case .tooFewReplicas:
+            return Cause(
+                id, "until a replica is in sync (min-replicas-to-write is \(model.conf.minReplicasToWrite))",
+                settings: ["min-replicas-to-write"])
+        case .refusedWrites: return Cause(id, "while \(name(delay.server)) refuses writes")
+        case .master(let reason): return Cause(reason.rawValue, wait(for: reason, of: delay), settings: reason.settings)
+        }
+    }
+
+    private func wait(for reason: Absence.Reason, of delay: Delay) -> String {
+        switch reason {
+        case .workerLost: "while the \(workerNoun) is down"
+        case .frozen: "while the master hangs"
+        case .cutOff: "while clients get no timely answer from \(name(delay.server))"
+        case .storageAway:
+            "while \(model.writesWaitForStorage ? "writes to the AOF" : "servers") wait for \(storageName)"
+        case .diskFull: "while the volume of \(name(delay.server)) is full"
+        case .shutdown: "for the master's shutdown"
+        case .saving: "to save a snapshot before the exit"
+        case .podReplacement: "until the new pod runs"
+        case .diskMove: "to start the pod and move its disk"
+        case .restart: "to restart the \(model.kubernetes == nil ? "process" : "container")"
+        case .loading, .fullResync: "to load the data"
+        case .pending: "while \(name(delay.server)) is Pending"
+        case .awaitsPredecessor: "until the earlier pods are Ready (podManagementPolicy: OrderedReady)"
+        case .awaitsName: "while a start script waits for DNS"
+        case .livenessProbe, .startupProbe: "while a probe restarts \(name(delay.server))"
+        case .outOfMemory: "while \(name(delay.server)) is OOM-killed at each start"
+        case .lockedFiles: "until the old lock on nodes.conf expires"
+        case .newNodeID: "while \(name(delay.server)) has a new node ID"
+        case .notMember, .notRestarted, .unnoticedExit, .damagedAOF, .unreadableData, .resyncLoop, .oldMasterAddress,
+            .refusedByMaster, .notInSync:
+            "while \(name(delay.server)) is down"
+        }
+    }
+
+    /// The setting with the longest time in a stage, if it is an estimate and explains a good part of the stage.
+    private func estimate(behind reason: Delay.Reason, lasting time: Double) -> String? {
+        let timings: Environment.KubernetesTimings = model.environment.kubernetes
+        var parts: [(name: String, distribution: Distribution)]
+        switch reason {
+        case .master(.loading):
+            guard isEstimate("process.loading") else { return nil }
+            guard let workload = model.workload, workload.isSizeKnown else { return "environment.process.loading" }
+            let source: String? = workload.demand.source(of: "server.loadRate")
+            return source.map(Environment.Provenance.isGuess) == false ? nil : "demand.server.loadRate"
+        case .master(.workerLost): parts = [("reboot", timings.reboot)]
+        case .master(.diskMove): parts = [("diskMove", timings.diskMove)]
+        case .master(.podReplacement): parts = [("podStart", timings.podStart)]
+        case .master(.restart):
+            guard let container = model.kubernetes?.containers.first else { return nil }
+            parts = [("containerRestart", timings.containerRestart)]
+            if ImagePull(of: container) == .always { parts.append(("registryCheck", timings.registryCheck)) }
+        default: return nil
+        }
+        guard let longest = parts.max(by: { $0.distribution.mean < $1.distribution.mean }),
+            2 * longest.distribution.mean > time,
+            isEstimate("kubernetesTimings.\(longest.name)")
+        else { return nil }
+        return "environment.kubernetesTimings.\(longest.name)"
+    }
+
+    private func isEstimate(_ path: String) -> Bool {
+        model.environment.provenance.contains { $0.path == path && $0.isGuess }
+    }
+}

@@ -1,0 +1,75 @@
+/// Why an event fails, or where its downtime goes. Every command shows this value for the same event.
+package struct Diagnosis: Codable, Sendable {
+    package enum Kind: String, CaseIterable, Codable, Sendable { case failure, unfinished, downtime, harmless }
+
+    /// A part of the downtime.
+    package struct Stage: Codable, Sendable {
+        /// The ID of its cause, such as `detection`.
+        package var id: String
+        /// Its length in one run, in ms.
+        package var time: Double
+
+        package init(id: String, time: Double) {
+            self.id = id
+            self.time = time
+        }
+    }
+
+    /// The result that it explains. An event is `unfinished` if its runs were still making progress at their end.
+    package var kind: Kind
+    /// The ID of the main cause, such as `noQuorum`, `livenessProbe` or `detection`.
+    package var cause: String
+    /// The explanation as a clause.
+    package var text: String
+    /// The main cause alone, as a clause.
+    package var brief: String
+    /// The pods or servers that are involved, in one run.
+    package var servers: [String] = []
+    /// The workers or hosts that are involved, in that run.
+    package var workers: [String] = []
+    /// The directives, fields of manifests and keys of `--set` that the result depends on most.
+    package var settings: [String] = []
+    /// The main parts of the downtime as a clause, if the event fails although writes usually resume.
+    @OmittedIfNil package var downtime: String?
+    /// The parts of the downtime in one run, in order; empty if it has no end.
+    package var stages: [Stage] = []
+    /// Why no replica takes over, as a clause.
+    @OmittedIfNil package var noFailover: String?
+    /// The servers that stay away although the cluster recovers, and the reason, as a clause.
+    @OmittedIfNil package var remains: String?
+    /// The key of `--set` for the estimate from which most of the downtime comes, if there is one.
+    @OmittedIfNil package var estimate: String?
+
+    package init(kind: Kind, cause: String, text: String) {
+        self.kind = kind
+        self.cause = cause
+        self.text = text
+        brief = text
+    }
+
+    /// The whole explanation, to follow a lead such as "Why: ".
+    package var paragraph: String {
+        let sentences: [String?] = [
+            text, downtime.map { "Downtime: \($0)" }, noFailover.map { "No failover: \($0)" },
+            remains.map { "Afterwards, \($0)" },
+            estimate.map { "Most of that time is an estimate: set \($0)" },
+        ]
+        return sentences.compactMap(\.self).joined(separator: ". ") + "."
+    }
+}
+
+/// The change that helps most with one event. It is offered only if its simulation shows that.
+package struct EventFix: Codable, Sendable {
+    /// The words of `what-if` that make the change; empty if none was found.
+    package var words: [String]
+    /// The change and its effect as a sentence, or a sentence that says that there is none.
+    package var text: String
+    /// The command that shows all effects of the change.
+    @OmittedIfNil package var command: String?
+
+    package init(words: [String] = [], text: String, command: String? = nil) {
+        self.words = words
+        self.text = text
+        self.command = command
+    }
+}

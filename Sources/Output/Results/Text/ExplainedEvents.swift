@@ -1,0 +1,28 @@
+extension DiffResult.Cluster {
+    /// The events whose diagnosis an answer shows, the most important first: those that the user has named, or else
+    /// those that get worse. `what-if` also explains an improvement, and the events that stay DOWN.
+    package var eventsToExplain: [DiffResult.Figure] {
+        let events: [DiffResult.Figure] = (figures ?? []).filter { $0.after.diagnosis != nil }
+        if let named = alternative?.events, !named.isEmpty { return events.filter { named.contains($0.id) } }
+        let worse: [DiffResult.Figure] = events.filter { $0.verdict == .worse && standing(of: $0) != .undecided }
+        let worstFirst: [DiffResult.Figure] =
+            worse.filter { $0.after.isDown == true } + worse.filter { $0.after.isDown != true }
+        guard worse.isEmpty, alternative != nil else { return worstFirst }
+        return events.filter { $0.verdict == .better }.prefix(1) + events.filter { $0.after.isDown == true }
+    }
+
+    /// A paragraph for each of those events. Of unnamed events with the same cause, only the first has one.
+    package var explanations: [String] {
+        let named: Int = alternative?.events.count ?? 0
+        var causes: Set<String> = []
+        return eventsToExplain.compactMap { event in
+            guard var diagnosis = event.after.diagnosis, causes.insert(diagnosis.cause).inserted || named > 0 else {
+                return nil
+            }
+            if headline.contains(diagnosis.text) { return nil }
+            if named == 1 { return "Why: \(diagnosis.paragraph)" }
+            diagnosis.remains = nil
+            return "Why (\(event.id)): \(diagnosis.paragraph)"
+        }
+    }
+}

@@ -1,0 +1,112 @@
+import RedisCluster
+import SystemModel
+
+/// Finds the reason why writes wait at the moment, for the `DelayLedger`. A part is a range of slots with one owner.
+extension ClusterSimulation {
+    /// Call it after any change that can alter that reason.
+    func updateDelay(at time: Int64) {
+        guard availability.shardHistory.hasBegun, refusesWrites || delays.current != nil else { return }
+        delays.advance(to: time, next: refusesWrites ? presentDelay(at: time) : nil)
+        delays.close(masters: availability.shardHistory.masters) { availability.parts[$0].isDown }
+    }
+
+    func tallyDelays(at horizon: Int64) {
+        updateDelay(at: horizon)
+        delays.close(masters: availability.shardHistory.masters) { _ in false }
+        outcome.delays = delays.totals
+        outcome.lastDelay = delays.current?.delay
+    }
+
+    /// A part without a working master can stop all others, so it is the better explanation.
+    private func presentDelay(at time: Int64) -> DelayLedger.Entry? {
+        var refusing: (part: Int, master: Int)?
+        for part in availability.parts.indices where availability.parts[part].isDown {
+            let master: Int = availability.shardHistory.masters[part]
+            guard master >= 0 else { continue }
+            if let reason = impairment(of: master, at: time) {
+                // A master that waits for its replicas before it exits still answers pings.
+                let hindrance = reason == .shutdown ? nil : hindrance(toReplacing: master, of: part, at: time)
+                return (part, Delay(reason: .master(reason), hindrance: hindrance, server: master))
+            }
+            if refusing == nil || isInStartDelay(master, at: time) { refusing = (part, master) }
+        }
+        return refusing.map { ($0.part, Delay(reason: refusal(by: $0.master, at: time), server: $0.master)) }
+    }
+
+    /// Nil if the master runs, and answers its clients.
+    private func impairment(of p: Int, at time: Int64) -> Absence.Reason? {
+        if processes[p].state != .running || processes[p].isRenamed { return absence(of: p)?.reason }
+        if processes[p].shutdownRequested, processes[p].writesPausedUntil > time, !storage.isAway(p, at: time) {
+            return nodes[p].conf.savePoints && load(of: p).saveSeconds > 1 ? .saving : .shutdown
+        }
+        if processes[p].stalledUntil > time { return .storageAway }
+        if network.isFaultFree { return nil }
+        return isWithMajority(p, at: time) && !network.reachability.keepsWriters(from: p, at: time) ? nil : .cutOff
+    }
+
+    private func isInStartDelay(_ p: Int, at time: Int64) -> Bool {
+        let start: Milliseconds = nodes[p].firstStateCall
+        return !nodes[p].stateIsOk && (start == 0 || wall(time) - start < ClusterNode.writableDelay)
+    }
+
+    private func refusal(by p: Int, at time: Int64) -> Delay.Reason {
+        if nodes[p].isReplica || processes[p].writesPausedUntil > time { return .handover }
+        guard !nodes[p].stateIsOk else {
+            if faults.hasFullDisk(p, at: time) { return .master(.diskFull) }
+            return hasGoodReplicas(p) ? .refusedWrites : .tooFewReplicas
+        }
+        if isInStartDelay(p, at: time) { return .startDelay }
+        var reason: Delay.Reason = .clusterDown
+        for q in availability.shardHistory.masters where q >= 0 && q != p {
+            let index = nodes[p].table.index(of: processes[q].nodeID)
+            guard index != noPeer else { continue }
+            if !knowsAddress(p, of: q), !knowsAddress(q, of: p) { return .newAddresses }
+            if nodes[p].table.peers[Int(index)].flags.has(.fail) { reason = .failFlag }
+        }
+        return reason
+    }
+
+    private func hindrance(toReplacing master: Int, of part: Int, at time: Int64) -> FailoverHindrance {
+        func takesPart(_ p: Int) -> Bool {
+            processes[p].state == .running && !processes[p].isRenamed && processes[p].stalledUntil <= time
+                && (network.isFaultFree || isOnClientsSide(p, at: time))
+        }
+        func hindrance(_ kind: FailoverHindrance.Kind, _ servers: [Int]) -> FailoverHindrance {
+            let workers: [String] = servers.filter { hasLostWorker($0, at: time) }.compactMap {
+                workerName(worker(of: $0))
+            }
+            return FailoverHindrance(kind, servers: servers, workers: workers.count == servers.count ? workers : [])
+        }
+        let masters: Set<Int> = Set(availability.shardHistory.masters).subtracting([noProcess])
+        let awayMasters: [Int] = masters.filter { !takesPart($0) }.sorted()
+        if !Quorum(of: masters.count).isKept(losing: awayMasters.count) { return hindrance(.noQuorum, awayMasters) }
+
+        let replicas: [Int] = (0..<count).filter { $0 != master && links[$0].shard == links[master].shard }
+        let shard: [Int] = [master] + replicas
+        if replicas.isEmpty { return hindrance(.noReplica, shard) }
+        let running: [Int] = replicas.filter(takesPart)
+        if running.isEmpty { return hindrance(.shardDown, shard) }
+        let willing: [Int] = running.filter { !nodes[$0].conf.replicaNoFailover || traits[$0].hasNoLink }
+        if willing.isEmpty { return hindrance(.failoverDisabled, shard) }
+        let candidates: [Int] = willing.filter { isElectable($0, for: part) }
+        if candidates.isEmpty { return hindrance(.staleReplica, shard) }
+        let isDetected: Bool = candidates.contains { r in
+            nodes[r].manualFailover.end != 0 || nodes[r].table.peers[Int(nodes[r].master)].flags.has(.fail)
+        }
+        return FailoverHindrance(isDetected ? .notElected : .notDetected)
+    }
+
+    private func isElectable(_ r: Int, for part: Int) -> Bool {
+        let followsOwner: Bool =
+            nodes[r].isReplica && nodes[r].master != noPeer && nodes[r].owners[part] == nodes[r].master
+        guard followsOwner, !isLoadingRDB(r), !nodes[r].conf.replicaNoFailover else { return false }
+        let hadLink: Bool = nodes[r].replication.linkUp || nodes[r].replication.downSince != 0
+        return (hadLink || nodes[r].conf.replicaValidityFactor == 0) && nodes[r].election.obstacle != .dataAge
+            && nodes[r].election.obstacle != .noData
+    }
+
+    private func hasLostWorker(_ p: Int, at time: Int64) -> Bool {
+        if let pods { return pods.isTakenAway(worker: worker(of: p)) }
+        return workerIsLost(of: p) || network.isHostCutOff(p, at: time) == true
+    }
+}
