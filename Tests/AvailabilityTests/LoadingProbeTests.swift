@@ -26,7 +26,7 @@ struct LoadingProbeTests {
         let after: SystemModel = try WrittenFixes(.liveness, of: files(startupFailures: failures)).after
         let container: Container = try #require(after.kubernetes?.containers.first)
         #expect(container.livenessProbe?.requirement == .answer && container.livenessProbe?.periodSeconds == 5)
-        #expect(container.startupProbe?.requirement == startup)
+        #expect(container.startupProbe?.requirement == startup && container.livenessProbe?.waitsForAnswer == false)
         #expect(after.evidence.unread.isEmpty && !after.hasRiskyProbe)
     }
 

@@ -28,8 +28,8 @@ extension ServerSet {
         let probeClause: String =
             "its \(name) probe treats -LOADING as a failure, and stops a container after \(Self.text(window))"
         let advice: String =
-            "accept LOADING in the \(name)Probe: \(RedisCLI(model).program) PING | \(AliveProbe.replyCheck) "
-            + "(the plan's step liveness)"
+            "accept LOADING in the \(name)Probe: timeout \(probe.timeoutSeconds) \(RedisCLI(model).program) PING | "
+            + "\(AliveProbe.replyCheck) (the plan's step liveness)"
         guard !model.environment.isDatasetUnknown else {
             return [
                 Finding(

@@ -13,9 +13,9 @@ package enum AliveProbe {
     /// - Parameter field: `livenessProbe` or `startupProbe`.
     package static func edit(of probe: LivenessProbe, at field: String, in model: SystemModel) -> FileChange.Edit {
         let cli = RedisCLI(model)
-        // Before Kubernetes 1.20, only a timeout in the command detects a hung server.
-        let ping: String =
-            probe.waitsForAnswer ? cli.call("PING") : cli.call("PING", timeoutSeconds: probe.timeoutSeconds)
+        // The probe's own timeout is not enough to detect a hung server: Kubernetes ignored it before 1.20, and with
+        // containerd 1.6 it did not end a pipeline.
+        let ping: String = cli.call("PING", timeoutSeconds: probe.timeoutSeconds)
         let body: [String] = [cli.loginLine, "\(ping) | \(replyCheck)"].compactMap(\.self)
         let script = HookScript(
             marker: "alive-probe v1", definition: ["alive() ("] + body.map { "  \($0)" } + [")"], function: "alive")
