@@ -75,6 +75,28 @@ struct ClosedFormTests {
         #expect(abs(forecast.downtime.value / (0.5 * 702 * 60) - 1) < 0.05)
     }
 
+    @Test("A failure that 160 years hardly contain counts at its rate, with any seed", arguments: 1...6)
+    func rareFailures(seed: Int) throws {
+        let state = try Ring(zones: 1, isKubernetes: false).state(Ring.only("rates.zoneFailure=0.01/year"))
+        let effort = Effort(runCount: 4, isFixed: false, seed: UInt64(seed), threads: 1)
+        let forecast = try YearForecaster(state, costs: FixedCosts(), effort).forecast(.init(years: 160))
+        #expect(abs(forecast.downtime.value / (0.01 * 702 * 60) - 1) < 0.03)
+        #expect(abs(forecast.lastingOutages / 0.01 - 1) < 0.01)
+        #expect(forecast.mainEstimate(in: state.model) == nil)
+    }
+
+    @Test func pairedYearsShowADifferenceThatTheirIntervalsHide() throws {
+        let state = try Ring(workers: 6).state(Ring.only("rates.rollingRestart=2/year"))
+        let years = try [100, 125].map { try state.forecast(years: 20, costs: FixedCosts(seconds: $0)) }
+        #expect(years[1].downtime.interval.low < years[0].downtime.interval.high)
+        #expect(years[1].hasMoreDowntime(than: years[0]) && !years[0].hasMoreDowntime(than: years[1]))
+    }
+
+    @Test func aYearNamesTheDefaultRateBehindItsDowntime() throws {
+        let state = try Ring(workers: 6, zones: 1, isKubernetes: false).state()
+        #expect(try state.forecast(years: 20).mainEstimate(in: state.model) == "environment.rates.zoneFailure")
+    }
+
     @Test(arguments: [0.05, 3, 800])
     func poissonCounts(mean: Double) {
         let counts = (0..<2000).map { Double(Arrivals.poisson(mean: mean, at: (Double($0) + 0.5) / 2000)) }

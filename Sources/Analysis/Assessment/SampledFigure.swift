@@ -33,6 +33,12 @@ package struct SampledFigure: Sendable {
 
     /// A figure is worse if the intervals don't overlap, and it is higher by more than 10 % and by more than a minimum.
     package func isWorse(than old: SampledFigure, as kind: Kind) -> Bool {
+        isWorse(than: old, as: kind, pairedIncrease: nil)
+    }
+
+    /// - Parameter pairedIncrease: the mean difference of paired samples. If it is clearly positive, the intervals may
+    ///   overlap.
+    package func isWorse(than old: SampledFigure, as kind: Kind, pairedIncrease: Estimate?) -> Bool {
         let minimum: Double
         switch kind {
         // Any graceful stop, such as a failover in a preStop hook, adds seconds to a restart of all pods. That is
@@ -44,6 +50,7 @@ package struct SampledFigure: Sendable {
         case .count: minimum = 0
         case .timeSaved: minimum = 0.1
         }
-        return low > old.high && value - old.value > max(0.1 * old.value, minimum)
+        let isSignificant: Bool = low > old.high || (pairedIncrease?.interval.low ?? 0) > 0
+        return isSignificant && value - old.value > max(0.1 * old.value, minimum)
     }
 }

@@ -4,8 +4,8 @@ import SystemModel
 
 /// The failures and maintenance of one year. Each cause is a Poisson process.
 ///
-/// Rare failures cause most of the downtime, so their number and their lengths are not drawn independently for each
-/// year. They come from evenly spread sequences (Weyl's), with which a few hundred years give a steady mean.
+/// The numbers and lengths of events are not drawn independently for each year. They come from evenly spread sequences
+/// (Weyl's), which steadies the mean. That is not enough for rare failures, so they also have a `TrialSchedule`.
 struct Arrivals {
     struct Arrival {
         /// Seconds after the start of the year.
@@ -42,12 +42,7 @@ struct Arrivals {
         var arrivals: [Arrival] = []
         for (index, (cause, rate)) in rates.enumerated() where rate > 0 {
             var stream = RandomStream(seed: seed, runNumber: UInt64(year), purpose: .fault, entity: UInt64(index))
-            // This year's value in one of the cause's three sequences: 0 for the count, 1 for the target, and 2 for
-            // the length. It is strictly between 0 and 1.
-            func sequenceValue(_ dimension: Int) -> Double {
-                let value = offset + Double(year) * Self.steps[3 * index + dimension]
-                return min(max(value - value.rounded(.down), 1e-12), 1 - 1e-12)
-            }
+            func sequenceValue(_ dimension: Int) -> Double { sequence(dimension, of: cause, at: year) }
             for number in 0..<Self.poisson(mean: rate, at: sequenceValue(0)) {
                 let time = stream.uniform() * Self.secondsPerYear
                 // Only the first event follows the sequence, so that those of one year are independent.
@@ -57,6 +52,17 @@ struct Arrivals {
             }
         }
         return arrivals.sorted { $0.time < $1.time }
+    }
+
+    func rate(of cause: EventRate.Cause) -> Double { rates.first { $0.cause == cause }?.perYear ?? 0 }
+
+    /// A value of one of a cause's three sequences, strictly between 0 and 1.
+    ///
+    /// - Parameter dimension: 0 for the count or the time, 1 for the target, and 2 for the length.
+    func sequence(_ dimension: Int, of cause: EventRate.Cause, at position: Int) -> Double {
+        let index: Int = rates.firstIndex { $0.cause == cause } ?? 0
+        let value: Double = offset + Double(position) * Self.steps[3 * index + dimension]
+        return min(max(value - value.rounded(.down), 1e-12), 1 - 1e-12)
     }
 
     /// The quantile function of a Poisson distribution.

@@ -14,7 +14,7 @@ final class PodPlacer {
 
     let upgrade: UpgradeProcedure
     /// By worker: it takes no new pods.
-    private(set) var isClosed: [Bool]
+    var isClosed: [Bool]
     private let isCordonedToday: [Bool]
     /// A PodDisruptionBudget lets pods leave a worker only one at a time.
     private let evictsOneAtATime: Bool

@@ -34,6 +34,7 @@ package struct YearForecast: Sendable {
     /// The index of the simulated year whose downtime is closest to the mean.
     let typicalYear: Int
     private let downtimeByYear: [Double]
+    private let weightedDowntimeByYear: [Double]
     private let downtimeByMonth: [Double]
 
     /// - Parameter records: at least one.
@@ -41,7 +42,7 @@ package struct YearForecast: Sendable {
         func estimate(_ values: [Double], atMost: Double) -> Estimate {
             let mean = Summary(values)?.meanEstimate(atLeast: 0) ?? Estimate(exactly: 0)
             let interval = Interval(low: max(0, mean.interval.low), high: min(mean.interval.high, atMost))
-            return Estimate(value: min(mean.value, atMost), interval: interval)
+            return Estimate(value: min(max(0, mean.value), atMost), interval: interval)
         }
         func mean(_ value: (YearRecord) -> Double) -> Double {
             records.reduce(0) { $0 + value($1) } / Double(records.count)
@@ -53,24 +54,51 @@ package struct YearForecast: Sendable {
         downtimeByMonth = records.flatMap(\.downtimeByMonth)
         workerExposure = estimate(records.map { $0.workerExposure / year }, atMost: 1)
         zoneExposure = knowsZones ? estimate(records.map { $0.zoneExposure / year }, atMost: 1) : nil
-        let downtime = estimate(totals, atMost: year)
+        weightedDowntimeByYear = records.map(\.weightedDowntime)
+        let downtime = estimate(weightedDowntimeByYear, atMost: year)
         self.downtime = downtime
         let allCauses = DowntimeCause.all.map { cause in
             Cause(
-                cause: cause, count: mean { Double($0.interruptions[cause.index]) },
-                downtime: mean { $0.downtime[cause.index] })
+                cause: cause, count: mean { Double($0.interruptions[cause.index]) + $0.corrections[cause.index].count },
+                downtime: max(0, mean { $0.downtime[cause.index] + $0.corrections[cause.index].downtime }))
         }
         causes = allCauses.filter { $0.count > 0 }.sorted { one, other in
             one.downtime == other.downtime ? one.cause.index < other.cause.index : one.downtime > other.downtime
         }
-        outages = mean { Double($0.outages) }
-        lastingOutages = mean { Double($0.lastingOutages) }
+        let correction: Double = mean { record in record.corrections.reduce(0) { $0 + $1.count } }
+        outages = max(0, mean { Double($0.outages) } + correction)
+        lastingOutages = max(0, mean { Double($0.lastingOutages) } + correction)
         yearsWithLastingOutage = mean { $0.lastingOutages > 0 ? 1 : 0 }
         damagingEvents = mean(\.damage)
         typicalYear = totals.indices.min { abs(totals[$0] - downtime.value) < abs(totals[$1] - downtime.value) } ?? 0
     }
 
     package var availability: Double { 1 - downtime.value / Self.secondsPerYear }
+
+    /// Whether the downtime is worse than that of another forecast with the same seed. Their years have the same
+    /// failures, so they are compared in pairs.
+    package func hasMoreDowntime(than old: YearForecast) -> Bool {
+        let increase: Estimate? = Summary(zip(weightedDowntimeByYear, old.weightedDowntimeByYear).map(-))?
+            .meanEstimate()
+        return SampledFigure(downtime).isWorse(
+            than: SampledFigure(old.downtime), as: .yearlyDowntime, pairedIncrease: increase)
+    }
+
+    /// The setting behind the largest cause that rests on a default. Nil unless such causes make most of the downtime.
+    package func mainEstimate(in model: SystemModel) -> String? {
+        var downtimeByEvent: [EventRate.Cause: Double] = [:]
+        for entry in causes {
+            switch entry.cause {
+            case .brief(let event), .lasting(let event): downtimeByEvent[event, default: 0] += entry.downtime
+            case .secondFault: downtimeByEvent[.workerFailure, default: 0] += entry.downtime
+            case .failback: break
+            }
+        }
+        let defaults = EventRate.Cause.allCases.filter { [.published, .estimate].contains(model.rate(of: $0).basis) }
+            .map { (event: $0, downtime: downtimeByEvent[$0] ?? 0) }
+        guard 2 * defaults.reduce(0, { $0 + $1.downtime }) > downtime.value else { return nil }
+        return defaults.max { $0.downtime < $1.downtime }.map { "environment.rates.\($0.event.rawValue)" }
+    }
 
     /// The probability that a year, and a month, has at least this availability.
     package func probability(ofMeeting target: Double) -> (year: Double, month: Double) {

@@ -62,7 +62,17 @@ struct YearRecord {
     var damage = 0.0
     var downtimeByMonth = Array(repeating: 0.0, count: 12)
 
+    /// By `DowntimeCause.index`: the expected outages of rare failures, less those that this year happened to have.
+    private(set) var corrections = Array(repeating: (count: 0.0, downtime: 0.0), count: DowntimeCause.all.count)
+
     var totalDowntime: Double { downtimeByMonth.reduce(0, +) }
+    /// It has the same mean as `totalDowntime`, but varies much less from year to year.
+    var weightedDowntime: Double { corrections.reduce(totalDowntime) { $0 + $1.downtime } }
+
+    mutating func correct(_ cause: DowntimeCause, length: Double, weight: Double) {
+        corrections[cause.index].count += weight
+        corrections[cause.index].downtime += weight * length
+    }
 
     /// Records one interruption, cut off at the end of the year and divided among the months that it overlaps.
     ///

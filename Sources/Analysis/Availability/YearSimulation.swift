@@ -44,6 +44,9 @@ final class YearSimulation {
     /// Whether the loss of some worker, or of some zone, would be fatal now. It is a cache, and nil after a change.
     private var exposure: (worker: Bool, zone: Bool)?
     private var record = YearRecord()
+    /// A failure is being tried: nothing is recorded, and the clock stops when writes resume.
+    private var isTrial: Bool = false
+    private var schedules: [TrialSchedule] = []
     private var longCommandsEnd = 0.0
     /// The year's timeline; nil unless `keepsStory` was set.
     private(set) var story: YearHistory?
@@ -64,11 +67,17 @@ final class YearSimulation {
         layout = placer.begin(year: 0)
     }
 
+    /// A forecast begins with year 0, which sets the rates of the trials.
     func simulate(year: Int, _ arrivals: Arrivals, keepsStory: Bool = false) throws(Interrupted) -> YearRecord {
         reset(year: year)
+        if year == 0 { schedules = TrialSchedule.causes.map { TrialSchedule($0, arrivals) } }
+        for index in schedules.indices { schedules[index].begin(year: year) }
         story = keepsStory ? YearHistory() : nil
         for arrival in arrivals.of(year: year) {
             try run(until: arrival.time)
+            if schedules.contains(where: { $0.cause == arrival.cause && $0.isActive }), isExposed(to: arrival.cause) {
+                try addTrial(of: arrival, weight: -1)
+            }
             story?.events.append(YearHistory.Event(time: now, cause: arrival.cause))
             try handle(arrival)
         }
@@ -92,19 +101,49 @@ final class YearSimulation {
         layoutChanged(blaming: .lasting(.serverCrash))
     }
 
+    // MARK: Rare failures
+
+    /// Whether such a failure could start an outage now. Call it after `advance(to:)` has set `exposure`.
+    private func isExposed(to cause: EventRate.Cause) -> Bool {
+        guard let exposure, !isDown else { return false }
+        return cause == .nfsFailure || (cause == .zoneFailure ? exposure.zone : exposure.worker)
+    }
+
+    /// Records the outage that a failure would start as a correction, and then restores the state.
+    ///
+    /// A scheduled trial adds that outage with its weight, and a real failure subtracts it. Both have the same rate and
+    /// meet the same states, so the mean stays unbiased. But it no longer depends on how many failures were drawn.
+    private func addTrial(of arrival: Arrivals.Arrival, weight: Double) throws(Interrupted) {
+        let cluster = (layout, placer.isClosed, awayUntil, maintenance, exposure, isStuck, waitsForNFS)
+        let clock = (now, timers, failbackAt, random)
+        defer {
+            (layout, placer.isClosed, awayUntil, maintenance, exposure, isStuck, waitsForNFS) = cluster
+            (now, timers, failbackAt, random) = clock
+            outage = nil
+            isTrial = false
+        }
+        isTrial = true
+        now = arrival.time
+        maintenance = MaintenanceQueue(isBusy: maintenance.isBusy)
+        try handle(arrival)
+        guard let (since, cause, _) = outage else { return }
+        try run(until: Arrivals.secondsPerYear)
+        if now > since { record.correct(cause, length: now - since, weight: weight) }
+    }
+
     // MARK: The clock
 
     func schedule(_ timer: Timer, after seconds: Double) { timers.append((now + seconds, timer)) }
 
     /// Handles the timers, the operator's response and the failback job in the order of their times.
     private func run(until end: Double) throws(Interrupted) {
-        while true {
+        while !isTrial || isDown {
             let nextTimer = timers.indices.min { timers[$0].time < timers[$1].time }
             let timerAt = nextTimer.map { timers[$0].time } ?? .infinity
             let operatorAt = outage?.operatorActsAt ?? .infinity
             let time = min(timerAt, operatorAt > now ? operatorAt : .infinity, failbackAt)
-            guard time <= end else { return advance(to: end) }
-            advance(to: time)
+            guard time <= end else { return try advance(to: end) }
+            try advance(to: time)
             if let nextTimer, time == timerAt {
                 try handle(timers.remove(at: nextTimer).timer)
             } else if time == operatorAt {
@@ -118,8 +157,10 @@ final class YearSimulation {
         }
     }
 
-    private func advance(to time: Double) {
+    private func advance(to time: Double) throws(Interrupted) {
         guard time > now else { return }
+        defer { now = time }
+        guard !isTrial else { return }
         let currentExposure =
             exposure ?? (layout.hasFatalGroup(nil, topology), layout.hasFatalGroup(topology.zoneOfWorker, topology))
         exposure = currentExposure
@@ -128,7 +169,11 @@ final class YearSimulation {
             story?.expose(now..<time)
         }
         if currentExposure.zone { record.zoneExposure += time - now }
-        now = time
+        for index in schedules.indices where isExposed(to: schedules[index].cause) {
+            for trial in schedules[index].trials(in: now..<time) {
+                try addTrial(of: trial.failure, weight: trial.weight)
+            }
+        }
     }
 
     private func handle(_ arrival: Arrivals.Arrival) throws(Interrupted) {
@@ -200,6 +245,7 @@ final class YearSimulation {
     }
 
     private func add(_ cause: DowntimeCause, from start: Double, for length: Double) {
+        guard !isTrial else { return }
         if cause == .brief(.slowCommand) {
             // A call that is counted many times can last for days. It starts after the previous one has ended, so that
             // the total can't exceed the year.
@@ -250,7 +296,9 @@ final class YearSimulation {
         )
     }
 
-    func noteDamage(_ probability: Double) { record.damage += probability }
+    func noteDamage(_ probability: Double) {
+        if !isTrial { record.damage += probability }
+    }
 
     /// The cost at the load of the current hour of the day. Events arrive at random times, which draws that hour.
     ///

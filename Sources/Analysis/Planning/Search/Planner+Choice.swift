@@ -70,10 +70,10 @@ extension Planner {
     }
 
     private func saving(from plan: Candidate, to larger: Candidate) throws(Interrupted) -> Double? {
-        guard let before = try plan.year?.forecast().downtime, let after = try larger.year?.forecast().downtime,
-            SampledFigure(before).isWorse(than: SampledFigure(after), as: .yearlyDowntime)
+        guard let before = try plan.year?.forecast(), let after = try larger.year?.forecast(),
+            before.hasMoreDowntime(than: after)
         else { return nil }
-        return before.value - after.value
+        return before.downtime.value - after.downtime.value
     }
 
     /// The misses of the best plan on today's workers.

@@ -21,7 +21,7 @@ package final class YearOutlook: Sendable {
         let costs: SimulatedCosts.Inheritance
     }
 
-    private static let maxYears: Int = 200
+    private static let maxYears: Int = 160
 
     private let assessment: Assessment
     /// The outlook whose drains this one reuses.
@@ -76,7 +76,7 @@ extension YearForecast {
         func rises(_ old: Estimate, _ new: Estimate, as kind: SampledFigure.Kind) -> Bool {
             SampledFigure(new).isWorse(than: SampledFigure(old), as: kind)
         }
-        if rises(before.downtime, downtime, as: .yearlyDowntime) {
+        if hasMoreDowntime(than: before) {
             return .moreDowntime(from: before.downtime.value, to: downtime.value)
         }
         if rises(before.workerExposure, workerExposure, as: .fraction) {

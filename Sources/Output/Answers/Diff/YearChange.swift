@@ -32,7 +32,10 @@ struct YearChange {
         }
         let from = sampled(old, before)
         let to = sampled(new, after)
-        let isSignificant = to.isWorse(than: from, as: kind) || from.isWorse(than: to, as: kind)
+        var isSignificant: Bool = to.isWorse(than: from, as: kind) || from.isWorse(than: to, as: kind)
+        if id == .downtimeMinutes, let oldYear = old.year, let newYear = new.year {
+            isSignificant = newYear.hasMoreDowntime(than: oldYear) || oldYear.hasMoreDowntime(than: newYear)
+        }
         let direction: DiffResult.Change.Direction = after > before ? .worse : .better
         return DiffResult.YearFigure(id: id, before: before, after: after, verdict: isSignificant ? direction : nil)
     }
