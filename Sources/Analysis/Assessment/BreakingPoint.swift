@@ -31,7 +31,12 @@ package struct BreakingPoint: Sendable {
 extension Assessment {
     /// The nearest breaking point of some results of one kind. Nil if the event fails whatever the workload is, if
     /// nothing limits it, or if an unknown size does not change its verdict.
-    package func breakingPoint(of results: [FaultResult]) throws(Interrupted) -> BreakingPoint? {
+    ///
+    /// - Parameter isConfirmed: whether the point must pass as many runs as today's result has. Otherwise it is an
+    ///   upper bound from one or two runs.
+    package func breakingPoint(of results: [FaultResult], isConfirmed: Bool = false) throws(Interrupted)
+        -> BreakingPoint?
+    {
         let failsAnyway = results.contains { result in
             // A failing resync and data that does not fit depend on the workload. Any other harm does not.
             if result.resyncFailure != nil { return false }
@@ -43,10 +48,10 @@ extension Assessment {
         let test =
             criticalResult.resyncFailure == nil
             ? LoadTest(criticalResult.runs, defaultLimit: defaultLimit(of: criticalResult.kind))
-            : LoadTest(resyncsOf: criticalResult.runs)
+            : LoadTest(anyHarmOf: criticalResult.runs)
         return try BreakingPointSearch(
             scale: scale, ceiling: scale.workload.isSizeKnown ? ceiling : nil, test: test, size: SampleSize(model),
-            effort: effort
+            effort: effort, confirmingRuns: isConfirmed ? criticalResult.runs.count : 0
         ).run(criticalResult)
     }
 }
@@ -65,6 +70,8 @@ private struct BreakingPointSearch {
     let test: LoadTest
     let size: SampleSize
     let effort: Effort
+    /// The runs that must do no harm at the point that is found.
+    let confirmingRuns: Int
 
     private typealias Point = (position: Double, cause: BreakingPoint.Cause)
 
@@ -134,6 +141,33 @@ private struct BreakingPointSearch {
     /// - Parameter limit: the position of `ceiling` on this path.
     /// - Parameter passesAtStart: the lower bound is known to pass, so it is not simulated.
     private func search(
+        _ path: (Double) -> Demand, in range: ClosedRange<Double>, ceilingAt limit: Double?, passesAtStart: Bool
+    ) throws(Interrupted) -> Point? {
+        guard var point = try screen(path, in: range, ceilingAt: limit, passesAtStart: passesAtStart) else {
+            return nil
+        }
+        // A rare harm begins earlier. A position that fails costs few runs, so the search descends in growing steps.
+        var step: Double = Self.precision
+        while point.position > range.lowerBound, let failure = try harmfulRun(with: path(point.position)) {
+            point = (max(range.lowerBound, point.position / step), BreakingPoint.Cause(failure))
+            step *= Self.precision
+        }
+        return point
+    }
+
+    /// The first of the confirming runs that does harm; nil if none does.
+    private func harmfulRun(with amounts: Demand) throws(Interrupted) -> FaultRun? {
+        guard confirmingRuns > 0 else { return nil }
+        let store = RunStore(model(at: amounts), effort, endsAtResyncLoop: true)
+        for done in stride(from: 0, to: confirmingRuns, by: size.comparisons) {
+            let runs: [FaultRun] = try store.runs(of: test.faults, count: min(confirmingRuns, done + size.comparisons))
+            if let failure = test.failure(in: runs), failure.harm != nil { return failure }
+        }
+        return nil
+    }
+
+    /// Like `search`, with one or two runs at each position.
+    private func screen(
         _ path: (Double) -> Demand, in range: ClosedRange<Double>, ceilingAt limit: Double?, passesAtStart: Bool
     ) throws(Interrupted) -> Point? {
         func firstPosition(_ holds: (Demand) -> Bool) -> Double? {

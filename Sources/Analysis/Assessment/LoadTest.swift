@@ -29,8 +29,8 @@ struct LoadTest {
         self.init(runs) { $0.harm != nil || $0.downtime > allowed }
     }
 
-    /// For an event whose resyncs fail today. With less data it may have other problems, which don't count here.
-    init(resyncsOf runs: [FaultRun]) { self.init(runs) { $0.resyncFailure != nil } }
+    /// For an event that does harm today. With less data, another harm may take its place, so any harm counts.
+    init(anyHarmOf runs: [FaultRun]) { self.init(runs) { $0.harm != nil || $0.resyncFailure != nil } }
 
     private init(_ runs: [FaultRun], fails: @escaping (FaultRun) -> Bool) {
         var distinctFaults: [Fault] = []

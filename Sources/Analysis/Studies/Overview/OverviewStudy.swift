@@ -77,9 +77,10 @@ package struct OverviewStudy: Sendable {
     }
 
     /// The workloads up to which these kinds of event are survived, if they were simulated.
-    package func breakingPoints(of kinds: [FaultKind]) throws(Interrupted) -> [BreakingPoint] {
+    package func breakingPoints(of kinds: [FaultKind], isConfirmed: Bool = false) throws(Interrupted) -> [BreakingPoint]
+    {
         try assessment.effort.concurrently(kindsWithBreakingPoint.filter(kinds.contains)) {
-            try assessment.breakingPoint(of: results[$0] ?? [])
+            try assessment.breakingPoint(of: results[$0] ?? [], isConfirmed: isConfirmed)
         }.compactMap(\.self)
     }
 
@@ -92,7 +93,9 @@ package struct OverviewStudy: Sendable {
     }
 
     /// Finds the workload up to which each simulated kind of event is survived.
-    package mutating func findBreakingPoints() throws(Interrupted) { add(try breakingPoints(of: FaultKind.allCases)) }
+    package mutating func findBreakingPoints() throws(Interrupted) {
+        add(try breakingPoints(of: FaultKind.allCases, isConfirmed: true))
+    }
 
     /// Finds the operator's action for each event whose downtime does not end by itself.
     package mutating func findInterventions() throws(Interrupted) {

@@ -111,20 +111,10 @@ package struct CapacityRequest {
     /// Simulates the events that depend on the workload, and finds the workload at which each one fails (its breaking
     /// point). If the command is interrupted, the partial study is returned.
     private func events(of model: SystemModel, within limits: [LimitForecast]) -> OverviewStudy {
-        func simulate(runs: Int) -> OverviewStudy {
-            let effort = options.effort(runs: runs, isFixed: false)
-            var study = OverviewStudy(Assessment(ClusterState(risks.declared(for: model)), effort).using(limits))
-            try? study.simulate(study.kindsWithBreakingPoint)
-            return study
-        }
-        let fewRuns: Int = SampleSize(model).comparisons
-        let overviewRuns: Int = SampleSize(model).runCount
-        var study: OverviewStudy = simulate(runs: fewRuns)
-        // If one event loses keys, others may do so too, in runs that a small sample misses.
-        if overviewRuns > fewRuns, study.events.contains(where: { $0.result.runs.contains { $0.harm == .keysLost } }) {
-            let larger: OverviewStudy = simulate(runs: overviewRuns)
-            if !options.shouldStop() { study = larger }
-        }
+        // With the overview's runs, both commands give an event the same verdict.
+        let effort: Effort = options.effort(runs: SampleSize(model).runCount, isFixed: false)
+        var study = OverviewStudy(Assessment(ClusterState(risks.declared(for: model)), effort).using(limits))
+        try? study.simulate(study.kindsWithBreakingPoint)
         try? study.findBreakingPoints()
         return study
     }

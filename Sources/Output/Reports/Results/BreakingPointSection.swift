@@ -18,8 +18,19 @@ package struct BreakingPointSection {
         }
     }
 
-    /// One for each group of events with the same cause, and within 10 % of the same workload.
-    package var sentences: [String] {
+    package var sentences: [String] { failingSentences + groups.map(Self.sentence) }
+
+    /// For points from too few runs to show that a smaller workload is survived.
+    var upperBounds: [String] {
+        let bounds: [String] = groups.map { group in
+            guard let factor = group[0].factor, factor > 0 else { return Self.sentence(for: group) }
+            return "The breaking point of \(Phrase.list(group.map(\.id))) is at most \(Self.workload(at: group[0]))"
+        }
+        return bounds.isEmpty ? [] : bounds + ["rehearse capacity checks the breaking points with more runs."]
+    }
+
+    /// The events with the same cause, and within 10 % of the same workload.
+    private var groups: [[EventLimit]] {
         var groups: [[EventLimit]] = []
         for point in points {
             let index = groups.firstIndex { group in
@@ -28,7 +39,7 @@ package struct BreakingPointSection {
             }
             if let index { groups[index].append(point) } else { groups.append([point]) }
         }
-        return failingSentences + groups.map(Self.sentence)
+        return groups
     }
 
     private var failingSentences: [String] {
@@ -36,15 +47,20 @@ package struct BreakingPointSection {
         return ["Does not survive \(Phrase.list(failing, "or")) even today. See rehearse overview for the fixes."]
     }
 
+    /// The end of a sentence with the point's workload and date, and a sentence on its consequence.
+    private static func workload(at point: EventLimit) -> String {
+        let date: String = point.date.map { " (\($0))" } ?? ""
+        var when: String = ""
+        if let months = point.months, months > 0 { when = ", which you reach in \(SizeSections.span(months))\(date)" }
+        return "\(Phrase.factor(point.factor ?? 0)) times this workload\(when). Then \(point.consequence)."
+    }
+
     private static func sentence(for group: [EventLimit]) -> String {
         let first = group[0]
         guard let factor = first.factor, factor > 0 else {
             return "Does not survive \(Phrase.list(group.map(\.id))) with any data: \(first.consequence)."
         }
-        let date = first.date.map { " (\($0))" } ?? ""
-        var when = ""
-        if let months = first.months, months > 0 { when = ", which you reach in \(SizeSections.span(months))\(date)" }
-        let range = "up to \(Phrase.factor(factor)) times this workload\(when). Then \(first.consequence)."
+        let range: String = "up to \(workload(at: first))"
         guard factor >= 1 else { return "Survives \(Phrase.list(group.map(\.id))) only \(range)" }
         let slow = Phrase.list(group.filter { $0.overDowntimeLimit == true }.map(\.id))
         let quick = Phrase.list(group.filter { $0.overDowntimeLimit != true }.map(\.id))
