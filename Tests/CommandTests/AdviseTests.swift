@@ -15,7 +15,7 @@ struct AdviseTests {
     @Test("If the scheduler places the pods, the result covers all placements")
     func placements() throws {
         let text = try advise("models/incidents/operator-pods", "--replications", "2")
-        #expect(text.contains("the probability of surviving the loss of any one worker is 33.3 %"))
+        #expect(text.contains("the probability of surviving the loss of any one worker is 33 %"))
         #expect(text.contains("This is one of 36 about equally likely placements"))
         #expect(text.contains("First: spread the pods evenly over the workers"))
     }

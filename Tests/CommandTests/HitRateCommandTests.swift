@@ -25,15 +25,15 @@ struct HitRateCommandTests {
 
     @Test func capacityGivesHalfAndTwiceTheMemory() throws {
         let text = try ask("capacity", hitRate: Self.forecast)
-        #expect(text.contains("measured hit rate is 90.0 %, with 900 misses a second"), "\(text)")
-        #expect(text.contains("(maxmemory 512Mi), it would be about 80.0 %, with 1,800 misses a second"))
+        #expect(text.contains("measured hit rate is 90 %, with 900 misses a second"), "\(text)")
+        #expect(text.contains("(maxmemory 512Mi), it would be about 80 %, with 1,800 misses a second"))
         #expect(
-            text.contains("(maxmemory 2Gi), it would be 90.0 to 97.0 %. The trend suggests 95.0 %, with 450 misses"))
+            text.contains("(maxmemory 2Gi), it would be 90 to 97 %. The trend suggests 95 %, with 450 misses"))
     }
 
     @Test func countersAloneGiveOnlyTheCeiling() throws {
         let text = try ask("capacity", hitRate: "ceiling: 97%")
-        #expect(text.contains("at most 97.0 %") && !text.contains("would be"), "\(text)")
+        #expect(text.contains("at most 97 %") && !text.contains("would be"), "\(text)")
     }
 
     @Test func noHitRateWithoutAMeasurementOfThePolicy() throws {
@@ -44,10 +44,10 @@ struct HitRateCommandTests {
     }
 
     @Test(arguments: [
-        ("maxmemory=512mb", "cost hit rate 90.0 % about 80.0 % (78.0 to 82.0 %)"),
-        ("maxmemory=256mb", "cost hit rate 90.0 % at most 82.0 %"),
-        ("shards=6", "better hit rate 90.0 % 90.0 to 97.0 %, perhaps 95.0 %"),
-        ("maxmemory-policy=allkeys-lfu", "hit rate 90.0 % unknown"),
+        ("maxmemory=512mb", "cost hit rate 90 % about 80 % (78 to 82 %)"),
+        ("maxmemory=256mb", "cost hit rate 90 % at most 82 %"),
+        ("shards=6", "better hit rate 90 % 90 to 97 %, perhaps 95 %"),
+        ("maxmemory-policy=allkeys-lfu", "hit rate 90 % unknown"),
     ])
     func whatIfHasARow(words: String, row: String) throws {
         let text = try ask("what-if", words, hitRate: Self.forecast)

@@ -216,8 +216,8 @@ struct ResultReportTests {
     @Test("place: the probabilities, and every placement")
     func place() throws {
         let reported = try report(of: SavedResult(pinned: "place"))
-        #expect(reported.page.contains("a master shares a worker with its own replica in 75.0 % of placements"))
-        #expect(reported.page.contains("| 12.5 % | 1/8 | node1 node2 node2 node1 node2 node1 |"))
+        #expect(reported.page.contains("a master shares a worker with its own replica in 75 % of placements"))
+        #expect(reported.page.contains("| 13 % | 1/8 | node1 node2 node2 node1 node2 node1 |"))
     }
 
     @Test("rare: the formatted probability")

@@ -89,7 +89,7 @@ struct RunTests {
     @Test("A recovery that leaves a master without a replica says so")
     func withoutReplica() throws {
         let text = try run("--replications", "5").output
-        #expect(text.contains("but then a master has no replica     100.0 %"), "\(text)")
+        #expect(text.contains("but then a master has no replica     100 %"), "\(text)")
         let story = try Tool.run("timeline", Tool.sixProcesses, "--scenario", "kill-master").output
         #expect(!story.contains("all is well") && story.contains(" has no replica in sync."), "\(story.suffix(400))")
         let back = try Tool.run(

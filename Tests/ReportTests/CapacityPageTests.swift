@@ -142,7 +142,7 @@ struct CapacityPageTests {
         result.cache?.hitRate = HitRateSummary(
             measured: 0.8, lookupsPerSecond: 1000, ceiling: 0.95, sizes: sizes, sentences: [])
         let chart = try card("The cache's hit rate", of: result)
-        for part in ["80.0 %", "200 misses a second", "80 to 95 %"] { #expect(chart.contains(part), "\(part)") }
+        for part in ["80 %", "200 misses a second", "80 to 95 %"] { #expect(chart.contains(part), "\(part)") }
     }
 
     @Test("The details are folded by topic, and don't repeat the growth chart")

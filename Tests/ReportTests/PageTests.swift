@@ -23,7 +23,7 @@ struct PageTests {
             let found = try #require(rest.range(of: part), "\(part) is missing, or not in its place")
             rest = rest[found.upperBound...]
         }
-        #expect(page.contains("longer than 60 s (95 %: 9.50 s or more) at the 99th percentile"))
+        #expect(page.contains("longer than 60 s (95 %: 9.50 s or more) at p99"))
     }
 
     @Test("A Pending pod keeps its position in the placement")
@@ -61,7 +61,7 @@ struct PageTests {
         #expect(reports[1].answer.first == statement)
         #expect(
             reports[1].answer.contains(
-                "Of 90 transitions, 91.0 % fell within the predicted 90 % range, 95 %: 84.0 to 95.0 %."))
+                "Of 90 transitions, 91 % fell within the predicted 90 % range, 95 %: 84 to 95 %."))
         #expect(reports[0].validation.count == 3 && reports[1].validation.count == 1)
     }
 
@@ -171,7 +171,7 @@ struct PageTests {
         }
         let figure = try #require(figures.first)
         #expect(
-            figure.numbers?.rows == [["declared failed", "5.00 s", "2.00 s", "6.00 s", "10.00 s", "50.0 %", "100.0 %"]])
+            figure.numbers?.rows == [["declared failed", "5.00 s", "2.00 s", "6.00 s", "10.0 s", "50 %", "100 %"]])
         let blank = String(repeating: " ", count: 11)
         #expect(
             figure.chart.asText.first
@@ -270,7 +270,7 @@ struct TruthfulPageTests {
             report.answer == [
                 "No replica is promoted in any of these cases (95 %: at most 1.3 %). "
                     + "At least one slot refuses writes for up "
-                    + "to 57.68 s in half of the runs (for=60s, load=60; 95 %: 57.68 to 57.68 s), and not at all with "
+                    + "to 57.7 s in half of the runs (for=60s, load=60; 95 %: 57.7 to 57.7 s), and not at all with "
                     + "for=2s or with load=0.", "Varied: for (how long it hangs).",
             ])
     }

@@ -178,11 +178,11 @@ package final class Assessment: Sendable {
     /// For maintenance with several failovers, only the downtime of the worst shard counts.
     private func isPreciseEnough(_ runs: [FaultRun], _ fault: Fault) -> Bool {
         let downtimes = runs.map(fault.isStandard && fault.kind.sumsHandovers ? \.avoidableDowntime : \.downtime)
-        guard Set(runs.map(\.harm)).count == 1, let downtime = Durations(downtimes) else { return false }
-        let median = downtime.p50
+        guard Set(runs.map(\.harm)).count == 1, let downtime = Summary(downtimes) else { return false }
+        let median: Estimate = downtime.unboundedQuantileEstimate(0.5)
         guard median.value.isFinite else { return true }
         let limit = defaultLimit(of: fault)
-        let isNearLimit = downtime.p99.value > 0.8 * limit && median.value < 1.1 * limit
+        let isNearLimit = downtime.unboundedQuantileEstimate(0.99).value > 0.8 * limit && median.value < 1.1 * limit
         let allowedHalfWidth = max(0.5e9, 0.05 * median.value)
         return !isNearLimit && median.interval.high - median.interval.low <= 2 * allowedHalfWidth
     }

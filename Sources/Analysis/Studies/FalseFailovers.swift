@@ -18,6 +18,19 @@ package enum Disturbance: String, Sendable, CaseIterable {
     /// A long command of the workload blocks one master.
     case slowCommand
 
+    /// The paths of its length and its rate in the environment. Slow commands come from the workload.
+    fileprivate var settings: [String] {
+        let names: [String] =
+            switch self {
+            case .fork: ["forkPause", "forkPausesPerMonth"]
+            case .copyOnWrite: ["copyOnWritePause", "copyOnWritePausesPerMonth"]
+            case .storage: ["storageStall", "storageStallsPerMonth"]
+            case .network: ["networkLoss", "networkLossesPerMonth"]
+            case .slowCommand: []
+            }
+        return names.map { "disturbances.\($0)" }
+    }
+
     /// The effect on the servers. All pauses have the same one.
     fileprivate var mechanism: Mechanism {
         switch self {
@@ -81,6 +94,20 @@ package struct FalseFailovers: Sendable {
     }
 
     package let parts: [Part]
+    /// False if even a master that pauses for over three node timeouts is usually not replaced. A low rate is then no
+    /// good news.
+    package private(set) var canFailOver: Bool = true
+
+    /// The estimated setting behind the most false failovers; nil unless estimates cause more than half of them.
+    package func mainEstimate(in model: SystemModel) -> String? {
+        let estimated: [(key: String, rate: Double)] = parts.compactMap { part in
+            part.disturbance.settings.compactMap(model.environment.keyIfEstimated).first.map {
+                ($0, part.perMonth * part.probability.value)
+            }
+        }
+        guard 2 * estimated.reduce(0, { $0 + $1.rate }) > total.value else { return nil }
+        return estimated.max { $0.rate < $1.rate }?.key
+    }
 
     /// False failovers per month. Disturbances with the same mechanism share simulations, so their errors add up;
     /// errors of different mechanisms are independent.
@@ -145,7 +172,9 @@ package struct FalseFailovers: Sendable {
                     strata, disturbance, model,
                     scale: disturbance == .network ? fractionWithMaster(model) : 1))
         }
-        return FalseFailovers(parts: parts)
+        var result = FalseFailovers(parts: parts)
+        result.canFailOver = (promoted.first { $0.mechanism == .pause }?.strata.last?.value ?? 1) >= 0.5
+        return result
     }
 
     /// The fraction of workers that hold a master. Only these are cut off in the simulation.
@@ -263,6 +292,16 @@ package struct FalseFailovers: Sendable {
         let interval = Interval(
             low: max(0, value - squaredErrorBelow.squareRoot()), high: min(1, value + squaredErrorAbove.squareRoot()))
         return Estimate(value: value, interval: interval)
+    }
+}
+
+extension Environment {
+    /// The key of `--set` for a path whose value is an estimate or a default; nil if it is stated or measured.
+    package func keyIfEstimated(_ path: String) -> String? {
+        let isEstimated: Bool = provenance.contains {
+            $0.path == path && ($0.isGuess || $0.source == Provenance.defaultSource)
+        }
+        return isEstimated ? "environment.\(path)" : nil
     }
 }
 

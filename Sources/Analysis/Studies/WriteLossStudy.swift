@@ -141,7 +141,7 @@ package struct WriteLossStudy: Sendable {
         else { return nil }
         return Row(
             fault: fault.name, protection: protection, lost: summary.meanEstimate(),
-            lostP99: summary.quantileEstimate(0.99), anyLost: anyLost, wholeShard: wholeShard, unavailable: durations)
+            lostP99: summary.tailEstimate, anyLost: anyLost, wholeShard: wholeShard, unavailable: durations)
     }
 
     /// Simulates the fault; nil if interrupted. `unconfirmed` is the time in ns for which WAIT would fail for some

@@ -18,7 +18,7 @@ package struct Durations: Sendable, Equatable {
         p50 = summary.unboundedQuantileEstimate(0.50)
         p90 = summary.unboundedQuantileEstimate(0.90)
         p95 = summary.unboundedQuantileEstimate(0.95)
-        p99 = summary.unboundedQuantileEstimate(0.99)
+        p99 = summary.tailEstimate
         mean = Summary(lengths.filter(\.isFinite))?.meanEstimate(atLeast: 0)
     }
 }

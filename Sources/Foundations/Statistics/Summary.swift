@@ -77,6 +77,12 @@ package struct Summary: Sendable, Equatable {
         return estimate.value.isNaN ? Estimate(value: .infinity, interval: estimate.interval) : estimate
     }
 
+    /// The 99th percentile. Below 100 observations it is the largest one, which is its nearest rank.
+    package var tailEstimate: Estimate {
+        let estimate: Estimate = unboundedQuantileEstimate(0.99)
+        return count < 100 ? Estimate(value: maximum, interval: estimate.interval) : estimate
+    }
+
     /// The central interval that contains the median of `trials` new values from the same distribution with this
     /// probability. An end between two infinite values is infinite.
     ///

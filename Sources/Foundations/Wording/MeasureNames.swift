@@ -31,7 +31,8 @@ package enum MeasureNames {
             let suffix = pattern.id.dropFirst(prefix.count + 1)
             guard id.hasPrefix(prefix), id.hasSuffix(suffix) else { continue }
             let argument = id.dropFirst(prefix.count).dropLast(suffix.count)
-            return pattern.name.replacing("*", with: argument)
+            // Changes are compared on too few runs for a p99.
+            return pattern.name.replacing("*", with: argument).replacing(", p99", with: ", worst run")
         }
         return id
     }

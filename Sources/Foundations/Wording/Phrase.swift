@@ -63,16 +63,37 @@ package enum Phrase {
         case ..<999.5e3: (1e3, 0, "us")
         case ..<9.995e6: (1e6, 1, "ms")
         case ..<999.5e6: (1e6, 0, "ms")
-        case ..<99.95e9: (1e9, 2, "s")
+        case ..<9.995e9: (1e9, 2, "s")
+        case ..<99.95e9: (1e9, 1, "s")
         case ..<600e9: (1e9, 0, "s")
         case ..<7200e9: (60e9, 1, "min")
         default: (3600e9, 1, "h")
         }
     }
 
+    // MARK: Tails
+
+    /// With fewer runs, the tail of a result is its worst run.
+    package static let runsForP99: Int = 100
+
+    /// The name of a result's tail: "p99", or "worst of 12".
+    package static func tail(runs: Int) -> String { runs < runsForP99 ? "worst of \(runs)" : "p99" }
+
+    /// The heading of a column with the tails of several results.
+    package static func tail(runs: [Int]) -> String {
+        let names: [String] = runs.map { tail(runs: $0) }
+        if Set(names).count == 1 { return names[0] }
+        return runs.allSatisfy { $0 < runsForP99 } ? "worst" : "tail"
+    }
+
+    /// "at p99", or "in the worst of 12 runs".
+    package static func atTail(runs: Int) -> String {
+        runs < runsForP99 ? "in the worst of \(count(runs, "run"))" : "at p99"
+    }
+
     // MARK: Percentages
 
-    /// A fraction as a percentage with one decimal, or with three if it is very close to 0 % or 100 %.
+    /// A fraction as a percentage in whole numbers from 10 % to 90 %, and with more digits nearer to 0 % or 100 %.
     package static func percent(_ share: Double) -> String { "\(percentDigits(share)) %" }
 
     /// Two fractions as percentages.
@@ -82,7 +103,8 @@ package enum Phrase {
 
     private static func percentDigits(_ share: Double) -> String {
         let isNearEnd = (share > 0 && share < 0.001) || (share > 0.999 && share < 1)
-        return Digits.fixed(share * 100, isNearEnd ? 3 : 1)
+        if isNearEnd { return Digits.fixed(share * 100, 3) }
+        return Digits.shortest(share * 100, (0.1...0.9).contains(share) ? 0 : 1)
     }
 
     /// A utilisation as a percentage, in whole numbers from 10 % on.
@@ -114,12 +136,19 @@ package enum Phrase {
         return Digits.shortest(value, value.magnitude >= 1 ? 1 : 3)
     }
 
-    /// A non-negative amount that is never rounded to 0, for cases in which small values matter.
+    /// An amount that is simulated or forecast, with at most three significant digits.
+    package static func estimate(_ value: Double) -> String {
+        var step: Double = 1
+        while min(value.magnitude, 1e15) >= 1000 * step { step *= 10 }
+        return amount(step > 1 ? (value / step).rounded() * step : value)
+    }
+
+    /// A non-negative estimate that is never rounded to 0, for cases in which small values matter.
     package static func small(_ value: Double) -> String {
         guard value.isFinite else { return "unbounded" }
-        if value == 0 || value >= 1 { return amount(value) }
+        if value == 0 || value >= 1 { return estimate(value) }
         if value < 0.0005 { return "under 0.001" }
-        return Digits.shortest(value, 3)
+        return Digits.shortest(value, value < 0.1 ? 3 : 2)
     }
 
     /// A number with its noun, whose plural must end in s.

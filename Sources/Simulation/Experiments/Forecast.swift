@@ -93,7 +93,7 @@ package struct Forecast: Sendable {
             p50 = summary.quantileEstimate(0.50)
             p90 = summary.quantileEstimate(0.90)
             p95 = summary.quantileEstimate(0.95)
-            p99 = summary.quantileEstimate(0.99)
+            p99 = summary.tailEstimate
         }
 
         /// The quantiles with their names, in order.

@@ -157,6 +157,11 @@ extension YearSummary {
             zoneExposure: forecast.zoneExposure?.value.rounded(decimals: 6),
             downtimeMinutes: forecast.downtime.inMinutes.value.rounded(decimals: 4), years: forecast.years)
     }
+
+    init(_ forecast: YearForecast, of model: SystemModel) {
+        self.init(forecast)
+        estimate = forecast.mainEstimate(in: model)
+    }
 }
 
 extension Estimate {

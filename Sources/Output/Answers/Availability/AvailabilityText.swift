@@ -34,9 +34,13 @@ struct AvailabilityText {
         let zoneSentence = study.expected.zoneExposure.map {
             "For a zone, that figure is \(YearFormat.percent($0.value))."
         }
+        let estimate: String? = study.expected.mainEstimate(in: state.model).map {
+            " Most of the downtime comes from default rates, mainly \($0)."
+        }
         return "\(opening) for \(YearFormat.percent(exposure)) of the year the loss of one \(workerNoun) "
             + "would stop writes until it is back or an operator acts. "
             + (zoneSentence ?? "Zones are unknown, so \(workerNoun)s without one are assumed to share a zone.")
+            + (estimate ?? "")
     }
 
     func name(of cause: DowntimeCause) -> String {

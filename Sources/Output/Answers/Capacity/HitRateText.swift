@@ -82,7 +82,7 @@ struct HitRateText {
     }
 
     private static func withMisses(_ hitRate: Double, _ misses: Double) -> String {
-        "\(Phrase.percent(hitRate)), with \(Phrase.amount(misses >= 10 ? misses.rounded() : misses)) misses a second"
+        "\(Phrase.percent(hitRate)), with \(Phrase.estimate(misses >= 10 ? misses.rounded() : misses)) misses a second"
     }
 
     /// With more memory than was measured, the range reaches the ceiling, and only the range is reliable.

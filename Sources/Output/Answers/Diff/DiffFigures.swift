@@ -37,6 +37,17 @@ struct DiffFigures {
         let isInOld = old.events.contains { $0.id == id }
         let isInNew = new.events.contains { $0.id == id }
         if isInOld != isInNew { figure.differs = true }
+        if change == nil, let before = old.events.first(where: { $0.id == id }),
+            let after = new.events.first(where: { $0.id == id }),
+            OverviewDifference.tradesTailForMedian(after, comparedWith: before)
+        {
+            figure.differs = true
+            figure.hasLongerTail = true
+            for (cell, event) in [(\Figure.before, before), (\Figure.after, after)] {
+                let tail: String = Figure.Cell.tail(of: event)
+                if !figure[keyPath: cell].text.contains(tail) { figure[keyPath: cell].text += ", \(tail)" }
+            }
+        }
         // The short texts don't show every kind of difference.
         if let change, figure.before.text == figure.after.text {
             figure.before.text = change.before
@@ -69,7 +80,8 @@ struct DiffFigures {
             id: figure.id.rawValue, kind: .year, words: words,
             before: .init(text: figure.text(figure.before), value: figure.before),
             after: .init(text: figure.text(figure.after), value: figure.after), differs: figure.verdict != nil,
-            verdict: figure.verdict)
+            verdict: figure.verdict
+        ).resting(on: figure.id == .downtimeMinutes ? (figure.after > figure.before ? new : old).year?.estimate : nil)
     }
 
     /// The row for the resource that runs out first; empty if neither side has a capacity forecast.
@@ -115,7 +127,7 @@ extension DiffResult.Figure.Cell {
         if !remarks.isEmpty { effect += " (\(remarks.joined(separator: ", ")))" }
         var details: [String] = []
         if event.subject != nil { details.append(event.words) }
-        if event.ends == .alone, event.downtime.p99 != 0 { details.append("p99 \(Self.time(event.downtime.p99))") }
+        if event.ends == .alone, event.downtime.p99 != 0 { details.append(Self.tail(of: event)) }
         if let action = event.then { details.append("to recover, \(action.title.lowercasedFirst)") }
         if !event.isExplainedByConsequence, event.then == nil { details.append(event.thenColumn) }
         details.removeAll(where: \.isEmpty)
@@ -124,6 +136,10 @@ extension DiffResult.Figure.Cell {
             effect: effect, detail: details.isEmpty ? nil : details.joined(separator: "; "),
             isDown: event.status == .down)
         diagnosis = event.diagnosis
+    }
+
+    fileprivate static func tail(of event: ClusterOverview.Event) -> String {
+        event.downtime.labellingTail(time(event.downtime.p99))
     }
 
     /// Times below 10 s get a decimal, so that small differences show.
@@ -167,7 +183,7 @@ extension DiffResult.Figure.Cell {
         var risks: [String] = []
         // The p99 is mentioned if it exceeds twice the median by more than 1 s.
         let slowTailMilliseconds = 2 * (event.downtime.p50 ?? 0) + 1000
-        if (event.downtime.p99 ?? 0) > slowTailMilliseconds { risks.append("p99 \(time(event.downtime.p99))") }
+        if (event.downtime.p99 ?? 0) > slowTailMilliseconds { risks.append(tail(of: event)) }
         if event.driftsLastingly { risks.append("next loss may be fatal") }
         return risks
     }

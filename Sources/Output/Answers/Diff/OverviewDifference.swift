@@ -87,6 +87,7 @@ package struct OverviewDifference {
             id: id, words: id, verdict: isWorse ? .worse : .better,
             before: before.remark ?? oldOutcome.rawValue, after: after.remark ?? newOutcome.rawValue)
         if newOutcome == .undecided { change.becomesUndecided = true }
+        if newOutcome == .fails, oldOutcome == .survives { change.becomesDown = true }
         return change
     }
 
@@ -123,6 +124,7 @@ package struct OverviewDifference {
             id: new.id, words: subject(new), verdict: isWorse ? .worse : .better, before: phrase(old),
             after: phrase(new),
             undecided: new.isUndecided)
+        if new.status == .down, old.status != .down { change.becomesDown = true }
         let isAsQuick = new.ends == old.ends && !isSlower(new, than: old)
         if isWorse, old.verdict.verdict == .survives, new.verdict.verdict == .undecided, isAsQuick {
             change.becomesUndecided = true
@@ -153,6 +155,16 @@ package struct OverviewDifference {
         }
         let kind = SampledFigure.Kind.downtime(of: FaultKind(rawValue: new.id), limit: new.limit / 1000)
         return old.ends == .alone && new.ends == .alone && median(new).isWorse(than: median(old), as: kind)
+    }
+
+    /// Whether the median is clearly shorter, but the slowest runs take clearly longer. That is no improvement.
+    static func tradesTailForMedian(_ new: ClusterOverview.Event, comparedWith old: ClusterOverview.Event) -> Bool {
+        guard isSlower(old, than: new), let before = old.downtime.p99, let after = new.downtime.p99 else {
+            return false
+        }
+        // Few runs give the old tail no upper bound, so it gets the default margin.
+        return SampledFigure(after, low: after, scale: 1e-3).isWorse(
+            than: SampledFigure(before, scale: 1e-3), as: .downtime(of: nil, limit: 0))
     }
 
     private static func losesMoreKeys(_ new: Event, than old: Event) -> Bool {
@@ -190,7 +202,7 @@ package struct OverviewDifference {
         if countsLostKeys, losesMoreKeys(new, than: old) { return true }
         if countsLostKeys, losesMoreKeys(old, than: new), new.ends == old.ends { return false }
         if isSlower(new, than: old) { return true }
-        if isSlower(old, than: new) { return false }
+        if isSlower(old, than: new) { return tradesTailForMedian(new, comparedWith: old) ? nil : false }
         if statusSeverity(old) != statusSeverity(new) { return statusSeverity(new) > statusSeverity(old) }
         if (old.ends == .alone) != (new.ends == .alone) { return old.ends == .alone }
         return nil
@@ -202,7 +214,7 @@ package struct OverviewDifference {
         if event.ends == .never { return "it never ends" }
         let (p50, p99) = event.downtimeColumns
         var time = p50
-        if event.ends == .alone, p99 != p50 { time += " (p99 \(p99))" }
+        if event.ends == .alone, p99 != p50 { time += " (\(event.downtime.labellingTail(p99)))" }
         if event.ends == .alone, event.verdict.verdict == .fails {
             return "\(time); \(event.verdict.harm.flatMap(Harm.init)?.phrase ?? event.thenColumn)"
         }

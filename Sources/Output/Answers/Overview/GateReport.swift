@@ -87,7 +87,11 @@ struct GateReport {
         }
         let p99 = result.downtime.p99.value
         let p99Text = p99.isFinite ? Phrase.duration(p99) : "is unbounded"
-        let downtimeText = "downtime p99 \(p99Text) in \(Phrase.count(result.runs.count, "run"))"
+        let runs: Int = result.runs.count
+        let downtimeText: String =
+            runs < Phrase.runsForP99
+            ? "downtime \(p99Text) \(Phrase.atTail(runs: runs))"
+            : "downtime p99 \(p99Text) in \(Phrase.count(runs, "run"))"
         let stricterLimit = min(requirement.limit, result.kind.defaultLimit(in: state.model))
         let subject = subjectSuffix(of: result)
         switch requirement.verdict {

@@ -105,7 +105,7 @@ struct OverviewReport {
             complete: isComplete,
             verdicts: verdictsByKind, workers: losses.losses.map(loss), zones: losses.domains.map(loss),
             missing: evidence.joined(MissingEvidence.allCases.filter(needs.contains)), assumed: assumptions,
-            crashDowntime: crashDowntime, year: year.map(YearSummary.init))
+            crashDowntime: crashDowntime, year: year.map { YearSummary($0, of: model) })
         for (index, example) in examples.enumerated() { overview.events[index].example = example }
         overview.problems = problems.isEmpty ? nil : problems.map { "\($0.object): \($0.headline)" }
         overview.slo = objective.map(judge)

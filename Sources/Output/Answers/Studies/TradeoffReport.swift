@@ -84,6 +84,11 @@ struct TradeoffReport {
         return recommendation(from: current, to: point) + rareFailoversNote
     }
 
+    private var estimateSentence: String {
+        let key: String? = (current ?? tradeoff.points.first)?.falseFailovers.mainEstimate(in: loaded.model)
+        return key.map { " The false failovers are based on an estimate (\($0))." } ?? ""
+    }
+
     /// The result for the model's own timeout, if it was tried.
     private var current: TimeoutTradeoff.Point? {
         tradeoff.points.first { $0.timeout == loaded.model.conf.nodeTimeout }
@@ -138,7 +143,8 @@ struct TradeoffReport {
         let envelope = options.envelope("tradeoff", loaded, arguments: arguments)
         return TradeoffResult(
             header: envelope.header,
-            study: options.summary(loaded, answer: answer, notes: notes, isComplete: tradeoff.isComplete),
+            study: options.summary(
+                loaded, answer: answer + estimateSentence, notes: notes, isComplete: tradeoff.isComplete),
             modelTimeout: Int(loaded.model.conf.nodeTimeout), knee: tradeoff.knee.map { points[$0].timeout },
             shortestQuiet: shortestWithRareFailovers.map { Int($0.timeout) }, points: points,
             advice: envelope.advice(bestChangeReport.change),

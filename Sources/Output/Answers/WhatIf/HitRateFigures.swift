@@ -66,7 +66,7 @@ struct HitRateFigures {
     }
 
     private func missesCell(_ forecast: HitRateForecast) -> Figure.Cell {
-        func text(_ misses: Double) -> String { "\(Phrase.amount(misses >= 10 ? misses.rounded() : misses))/s" }
+        func text(_ misses: Double) -> String { "\(Phrase.estimate(misses >= 10 ? misses.rounded() : misses))/s" }
         guard let misses = forecast.missesPerSecond else {
             return .init(text: "at least \(text((1 - forecast.range.upperBound) * (curve?.lookups ?? 0)))")
         }

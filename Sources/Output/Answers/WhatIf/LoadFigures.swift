@@ -2,6 +2,7 @@ import Assessment
 import Capacity
 import DiscreteEvent
 import ModelFile
+import RedisCluster
 import Results
 import Studies
 import SystemModel
@@ -24,6 +25,9 @@ struct LoadFigures {
     /// Nil unless the servers evict.
     private let eviction: LimitForecast?
     private let hitRate: HitRateFigures
+    /// The estimated settings behind most of the latency, and behind the load of a thread; nil if they are known.
+    private var latencyEstimate: String?
+    private let threadEstimate: String?
 
     /// - Parameter today: the figures with which these are compared.
     init(_ side: WhatIfSide.Results, near today: LoadFigures? = nil) {
@@ -38,6 +42,26 @@ struct LoadFigures {
         target = model.workload?.demand.expectations ?? Demand.Expectations()
         eviction = side.report.limits.first { $0.limit.kind == .eviction }
         hitRate = HitRateFigures(capacity)
+        let isCommandTimeKnown: Bool = capacity?.demand.server.commandTime != Demand().server.commandTime
+        threadEstimate = isCommandTimeKnown || capacity?.hasMeasuredThread == true ? nil : "demand.server.commandTime"
+        latencyEstimate = requests.flatMap { mainEstimate(of: $0, in: model) }
+    }
+
+    /// The setting behind the largest part of the latency, if it is an estimate.
+    private func mainEstimate(of requests: RequestForecast, in model: SystemModel) -> String? {
+        let environment: Environment = model.environment
+        if roundTrip > requests.latency { return environment.keyIfEstimated("network.betweenHosts") }
+        guard model.conf.appendOnly, model.conf.appendFsync == .always, let demand = model.workload?.demand,
+            demand.writes.value > 0
+        else {
+            // A thread that is mostly idle adds little. Its tail comes from pauses, which have many causes.
+            return requests.threadLoad > 0.5 ? threadEstimate : nil
+        }
+        guard demand.server.fsyncTime == 0 else { return nil }
+        guard model.isOnNFS else { return environment.keyIfEstimated("disk.sync") }
+        let nfs: Environment.NFS = environment.nfs
+        let waitsForDisk: Bool = nfs.export == .sync && nfs.commit.quantile(0.99) > nfs.rtt.quantile(0.99)
+        return environment.keyIfEstimated(waitsForDisk ? "nfs.commit" : "nfs.rtt")
     }
 
     /// The side with the latency target as its first limit, if `capacity` would name that one. The overview knows only
@@ -79,7 +103,11 @@ struct LoadFigures {
 
     func figures(with other: LoadFigures) -> [DiffResult.Figure] {
         // The order is that of importance: clients notice the latency and evicted keys, but not the last two.
-        let requests = requestFigures(with: other)
+        let requests: [Figure] = requestFigures(with: other).map { figure in
+            let slower: LoadFigures = figure.verdict == .better ? self : other
+            if figure.id == Self.latencyID { return figure.resting(on: slower.latencyEstimate) }
+            return figure.resting(on: figure.id == "busiestThread" ? slower.threadEstimate : nil)
+        }
         let cache = hitRate.figures(with: other.hitRate) + [evictionFigure(with: other)].compactMap(\.self)
         return requests.prefix(1) + cache + requests.dropFirst()
     }

@@ -43,10 +43,10 @@ struct SurvivorFigures {
 
     private static func lost(in requests: EventRequests) -> Figure.Cell {
         guard requests.lastingPerSecond == 0 else {
-            return .init(text: "\(Phrase.amount(requests.lastingPerSecond.rounded(.up)))/s, no end", isDown: true)
+            return .init(text: "\(Phrase.estimate(requests.lastingPerSecond.rounded(.up)))/s, no end", isDown: true)
         }
         let count = requests.failed + requests.timedOut
-        return .init(text: Phrase.amount(count), value: count)
+        return .init(text: Phrase.estimate(count), value: count)
     }
 
     private static func cell(of survivors: EventRequests.Survivors?, in requests: EventRequests) -> Figure.Cell {

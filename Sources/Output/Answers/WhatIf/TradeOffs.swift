@@ -1,6 +1,7 @@
 import Alternatives
 import Assessment
 import ClusterModel
+import DiscreteEvent
 import ModelFile
 import Parallelism
 import Quantities
@@ -21,7 +22,7 @@ struct TradeOffs {
     private static let falseFailoverRuns: Int = 32
 
     let today: WhatIfSide.Results
-    private let falseFailoversToday = Once<Estimate>()
+    private let falseFailoversToday = Once<FalseFailovers>()
 
     private let loadToday = Once<LoadFigures>()
     private let survivorsToday = Once<SurvivorFigures>()
@@ -65,13 +66,10 @@ struct TradeOffs {
         -> Figure
     {
         let direction: DiffResult.Change.Direction = after > before ? .worse : .better
-        func text(_ value: Double) -> String {
-            (0.1..<1).contains(value) ? Digits.shortest(value, 2) : Phrase.small(value)
-        }
         return Figure(
             id: id, kind: .tradeOff, words: words,
-            before: .init(text: text(before), value: before.rounded(decimals: 4)),
-            after: .init(text: text(after), value: after.rounded(decimals: 4)), differs: differs,
+            before: .init(text: Phrase.small(before), value: before.rounded(decimals: 4)),
+            after: .init(text: Phrase.small(after), value: after.rounded(decimals: 4)), differs: differs,
             verdict: differs ? direction : nil)
     }
 
@@ -99,18 +97,36 @@ struct TradeOffs {
     }
 
     private func falseFailovers(with other: WhatIfSide.Results) throws(Interrupted) -> Figure? {
-        func estimate(_ side: WhatIfSide.Results) throws(Interrupted) -> Estimate {
+        func estimate(_ side: WhatIfSide.Results) throws(Interrupted) -> FalseFailovers {
             let effort = side.report.study.assessment.effort
             let limited = effort.isFixed ? effort : effort.limited(to: Self.falseFailoverRuns)
             guard let rate = FalseFailovers.estimate(side.report.loaded.model, limited) else { throw Interrupted() }
-            return rate.total
+            return rate
         }
-        guard Self.affectsFalseFailovers(today.report.loaded.model, other.report.loaded.model) else { return nil }
+        let old: SystemModel = today.report.loaded.model
+        let new: SystemModel = other.report.loaded.model
+        guard Self.affectsFalseFailovers(old, new) else { return nil }
         let before = try falseFailoversToday.value { () throws(Interrupted) in try estimate(today) }
         let after = try estimate(other)
-        return Self.figure(
-            "falseFailovers", "false failovers a month", from: before.value, to: after.value,
-            differs: Self.differ(before, after, by: TimeoutTradeoff.negligible))
+        var figure: Figure = Self.figure(
+            "falseFailovers", "false failovers a month", from: before.total.value, to: after.total.value,
+            differs: Self.differ(before.total, after.total, by: TimeoutTradeoff.negligible))
+        figure.estimate =
+            after.total.value > before.total.value ? after.mainEstimate(in: new) : before.mainEstimate(in: old)
+        if !before.canFailOver { figure.before.text = "failovers stall" }
+        if !after.canFailOver { figure.after.text = "failovers stall" }
+        let isSideEffectOfHarm: Bool = figure.verdict == .better && Self.onlyDelaysElections(new, comparedWith: old)
+        if isSideEffectOfHarm || !before.canFailOver || !after.canFailOver { figure.verdict = nil }
+        return figure
+    }
+
+    /// Whether servers pause as often as before, but NFS or the network is slower. That hinders real failovers too.
+    private static func onlyDelaysElections(_ new: SystemModel, comparedWith old: SystemModel) -> Bool {
+        let delays: [KeyPath<Environment, Distribution>] = [
+            \.nfs.rtt, \.nfs.commit, \.network.betweenHosts, \.network.withinHost,
+        ]
+        return delays.contains { new.environment[keyPath: $0].mean > old.environment[keyPath: $0].mean }
+            && FalseFailovers.exposure(of: old) == FalseFailovers.exposure(of: new)
     }
 
     /// The mean number of lost writes; nil without a write load. An event that a cluster does not always recover from

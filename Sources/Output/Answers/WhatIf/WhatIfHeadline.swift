@@ -46,7 +46,12 @@ struct WhatIfHeadline {
         }
         if let overload { return "with \(alternative.label), \(overload)" }
         let change = alternative.label + (hasSaferRoles ? " and safer roles (which you can have today too)" : "")
-        if alternative.events.count == 1, let event = events.first {
+        let onlyEvent: Figure? = alternative.events.count == 1 ? events.first : nil
+        if let harm = cluster.harmClause {
+            let answer: String? = onlyEvent.map { Self.clause(aboutEvent: $0, baseline: alternative.baseline) }
+            return "with \(change), " + [harm, exceededLimit, answer].compactMap(\.self).joined(separator: "; ")
+        }
+        if let event = onlyEvent {
             let costs = clauses(.worse, in: cluster, includesEvents: false)
             let effect = "with \(change), \(Self.clause(aboutEvent: event, baseline: alternative.baseline))"
             if costs.isEmpty { return effect + (cluster.unknown?.isEmpty == false ? ", as far as is known" : "") }
@@ -63,7 +68,7 @@ struct WhatIfHeadline {
         let figures = cluster.figures ?? []
         let isInDoubt = cluster.unknown?.isEmpty == false || cluster.alternative?.missing.isEmpty == false
         let doubt = isInDoubt ? " as far as is known" : ""
-        let changesEvents = figures.contains { $0.kind == .event && $0.verdict != nil }
+        let changesEvents = figures.contains { $0.kind == .event && ($0.verdict != nil || $0.hasLongerTail == true) }
         switch (gains.isEmpty, costs.isEmpty) {
         case (true, true):
             let limit = figures.first { $0.id == Figure.firstLimitID && $0.differs }
@@ -72,11 +77,17 @@ struct WhatIfHeadline {
         case (false, true): return "\(gains), and no event gets worse\(doubt)"
         case (true, false):
             return changesEvents ? "\(costs), and no event gets better" : "\(costs); no event changes\(doubt)"
-        case (false, false): return "\(gains), but \(costs)"
+        case (false, false):
+            let hasRegression: Bool = exceededLimit != nil || figures.contains { cluster.standing(of: $0) == .worse }
+            return hasRegression ? "\(costs), although \(gains)" : "\(gains), but \(costs)"
         }
     }
 
     private static func clause(aboutEvent event: Figure, baseline: String) -> String {
+        if event.hasLongerTail == true {
+            return "\(event.id) has a longer tail, despite a shorter median: \(event.after.text) "
+                + "(\(baseline): \(event.before.text))"
+        }
         let effect = "\(event.id) \(event.after.effect ?? event.after.text)"
         if event.differs { return "\(effect) (\(baseline): \(event.before.text))" }
         if event.before.effect == event.after.effect { return "\(effect), as \(baseline)" }
@@ -97,9 +108,13 @@ struct WhatIfHeadline {
         // Of the rows about load, the headline has the first.
         let load = figures.filter { $0.kind == .load }.prefix(1).map { figure in
             let subject = figure.id == LoadFigures.evictionID ? figure.words : "the \(figure.words) is"
-            return "\(subject) \(figure.after.text) (\(baseline): \(figure.before.text))"
+            return "\(subject) \(figure.after.text) (\(baseline): \(figure.before.text))" + figure.estimateClause
         }
         var events = includesEvents ? Self.clauses(aboutEvents: figures.filter { $0.kind == .event }, in: cluster) : []
+        let longerTails: [String] = (cluster.figures ?? []).filter { $0.hasLongerTail == true }.map(\.id)
+        if direction == .worse, includesEvents, !longerTails.isEmpty {
+            events.append("the slowest runs of \(Phrase.list(longerTails)) take longer")
+        }
         if direction == .worse, let others = cluster.alternative?.otherRegressions, !others.isEmpty {
             let subject = Phrase.count(others.count, "other event")
             let ending = others.count == 1 ? "s" : ""
@@ -112,7 +127,7 @@ struct WhatIfHeadline {
             let range = "from \(figure.before.text) to \(figure.after.text)"
             switch figure.kind {
             case .event, .load, .resource: continue
-            case .year: clauses.append("\(figure.words) \(verb)s \(range)")
+            case .year: clauses.append("\(figure.words) \(verb)s \(range)" + figure.estimateClause)
             case .limit where direction == .worse && exceededLimit != nil: continue
             case .limit: clauses.append("the \(figure.words) needs \(figure.after.text)")
             case .tradeOff where [Figure.survivorsID, Figure.resyncSurvivorsID].contains(figure.id):
@@ -120,9 +135,12 @@ struct WhatIfHeadline {
                 clauses.append("the survivors have \(figure.after.text) \(time)")
             case .tradeOff where figure.id == Figure.failedRequestsID:
                 clauses.append("the \(figure.words) \(verb) \(range)")
-            case .tradeOff where figure.after.text == "1": clauses.append("the \(figure.words) \(verb) \(range)")
+            case .tradeOff where figure.after.text == "1":
+                clauses.append("the \(figure.words) \(verb) \(range)" + figure.estimateClause)
             case .tradeOff:
-                clauses.append("there are \(figure.after.text) \(figure.words) (\(baseline): \(figure.before.text))")
+                clauses.append(
+                    "there are \(figure.after.text) \(figure.words) (\(baseline): \(figure.before.text))"
+                        + figure.estimateClause)
             }
         }
         let findings = (cluster.newFindings ?? []).count { $0.severity != .note }

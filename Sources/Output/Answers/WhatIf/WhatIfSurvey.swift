@@ -293,6 +293,7 @@ package struct WhatIfSurvey {
         // Only the end states are compared, so it is unknown whether pods restart.
         diff.affectsServers = nil
         diff.unknown += alternative.unknown
+        diff.notes += NFSWaits.notes(on: sides.new.loaded.model, comparedWith: sides.old.loaded.model)
         diff.notes += alternative.notes
         for (index, id) in alternative.description.events.enumerated() {
             guard let error = sides.old.error(inChain: index) ?? sides.new.error(inChain: index) else { continue }

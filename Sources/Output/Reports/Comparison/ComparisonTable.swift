@@ -114,6 +114,7 @@ struct ComparisonTable {
     private func label(of row: Row) -> String {
         switch row.standings[0] {
         case let standing?: return standing.rawValue
+        case nil where row.first.hasLongerTail == true: return "mixed"
         case nil where !row.differs: return row.first.before.text == row.first.after.text ? "same" : "similar"
         case nil:
             guard row.first.kind == .limit, let before = row.first.before.value, let after = row.first.after.value

@@ -147,7 +147,7 @@ struct CapacityCards {
             let name: String =
                 [0.5: "With half the memory", 1: "Today", 2: "With twice the memory"][size.factor]
                 ?? "\(Phrase.factor(size.factor))x"
-            let misses: String = size.missesPerSecond.map { ", \(Phrase.amount($0.rounded())) misses a second" } ?? ""
+            let misses: String = size.missesPerSecond.map { ", \(Phrase.estimate($0.rounded())) misses a second" } ?? ""
             let bounds: String = "\(Digits.fixed(size.low * 100, 0)) to \(Phrase.use(size.high))"
             return BarChart.Row(
                 label: name, value: size.hitRate.map { "\(Digits.fixed($0 * 100, 1)) %" } ?? bounds,

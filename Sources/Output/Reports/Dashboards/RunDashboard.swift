@@ -10,6 +10,8 @@ struct RunDashboard {
     let result: RunResult
 
     private var downtime: Downtime { result.outage.anySlot }
+    private var tail: String { Phrase.tail(runs: result.replications) }
+    private var atTail: String { Phrase.atTail(runs: result.replications) }
     private var expectations: [ExpectationOutcome] { result.expectations ?? [] }
     private var limits: [DowntimeLimit] { expectations.compactMap(DowntimeLimit.init) }
     /// The limit on p99 if the user has set none. Exceeding it is a warning, but meeting it does not make the page
@@ -64,10 +66,10 @@ struct RunDashboard {
         if let network = result.network { return network.summary }
         if downtime.unended == 0, downtime.mean == 0 { return "There is no write downtime" }
         if let defaultLimit {
-            return "Write downtime is \(time(downtime.p99)) (p99), \(exceedsDefault ? "above" : "within") the default "
-                + "limit of \(Amounts.setting(defaultLimit))"
+            return "Write downtime is \(time(downtime.p99)) (\(tail)), \(exceedsDefault ? "above" : "within") the "
+                + "default limit of \(Amounts.setting(defaultLimit))"
         }
-        return "Writes stop for \(time(downtime.p50)) in the median run, and for \(time(downtime.p99)) at p99"
+        return "Writes stop for \(time(downtime.p50)) in the median run, and for \(time(downtime.p99)) \(atTail)"
     }
 
     /// The end of a verdict that would sound like good news on an orange banner.
@@ -107,7 +109,7 @@ struct RunDashboard {
         let runs = Phrase.count(result.replications, "run")
         return [
             Tile(time(downtime.p50), "median write downtime", tone(of: .p50)),
-            Tile(time(downtime.p99), "write downtime at p99", tone(of: .p99)),
+            Tile(time(downtime.p99), "write downtime \(atTail)", tone(of: .p99)),
             Tile(
                 Phrase.percent(1 - unrecoveredFraction), "of \(runs) serve all slots again",
                 unrecoveredFraction > 0 ? .down : .neutral),
@@ -121,7 +123,8 @@ struct RunDashboard {
             !limits.map(\.statistic).contains($0.rawValue)
         }
         var rows = statisticsWithoutLimit.map { statistic in
-            var row = BarChart.Row(statistic.rawValue, downtime: downtime[statistic], tone: tone(of: statistic))
+            var row = BarChart.Row(
+                statistic.label(runs: result.replications), downtime: downtime[statistic], tone: tone(of: statistic))
             if statistic == .p99, downtime.p99 != nil, let defaultLimit { row.marks.append(.rule(defaultLimit)) }
             return row
         }
@@ -132,7 +135,7 @@ struct RunDashboard {
         }
         let hasLimit = !limits.isEmpty || defaultLimit != nil
         var note = hasLimit ? "The vertical mark is the limit." : "No limit was given."
-        if let defaultLimit { note = "The default limit on p99 is \(Amounts.setting(defaultLimit))." }
+        if let defaultLimit { note = "The default limit on the \(tail) is \(Amounts.setting(defaultLimit))." }
         if limits.isEmpty { note += " To set your own, add --expect 'outage.anySlot p99 < 15s'." }
         let chart = BarChart(rows: rows.sorted { $0.label < $1.label }, note: note)
         let lines = expectations.map { Tone($0.verdict).line($0.verdict.rawValue.uppercased(), $0.expectation) }

@@ -170,7 +170,8 @@ extension LossesResult {
             verdict =
                 "The worst fault (\(worst.fault)) loses \(Phrase.small(meanLost(worst))) acknowledged "
                 + "writes on average"
-            tiles.append(Tile(Phrase.small(worst.lost.p99.value ?? .infinity), "writes are lost in it at p99", tone))
+            let meaning: String = "writes are lost to it \(Phrase.atTail(runs: worst.unavailable.count))"
+            tiles.append(Tile(Phrase.small(worst.lost.p99.value ?? .infinity), meaning, tone))
             func bar(_ label: String, _ row: Row) -> BarChart.Row {
                 BarChart.Row(
                     label: label, value: Phrase.small(meanLost(row)), tone: meanLost(row) > 0 ? .warn : .neutral,

@@ -61,6 +61,13 @@ struct EventTable {
         return lines
     }
 
+    /// It has no room for the number of runs.
+    private var tailHeading: String {
+        let hasP99: [Bool] = events.filter { $0.ends == .alone }.map { $0.downtime.count >= Phrase.runsForP99 }
+        guard hasP99.contains(true) else { return "WORST" }
+        return hasP99.contains(false) ? "TAIL" : "p99"
+    }
+
     private var figures: [Column] {
         func column(_ heading: String, isNumber: Bool = true, _ cell: (ClusterOverview.Event) -> StyledLine) -> Column {
             Column(heading: heading, cells: events.map(cell), isRightAligned: isNumber)
@@ -70,7 +77,7 @@ struct EventTable {
             column("DOWNTIME p50") { StyledLine($0.downtimeText, $0.ends == .alone ? .plain : $0.style) },
         ]
         if isWide {
-            columns.append(column("p99") { StyledLine($0.tailText, $0.limitClause == nil ? .plain : .warning) })
+            columns.append(column(tailHeading) { StyledLine($0.tailText, $0.limitClause == nil ? .plain : .warning) })
             columns.append(column("LIMIT") { StyledLine($0.limitText) })
         }
         if showsLostKeys {

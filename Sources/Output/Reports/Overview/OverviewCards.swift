@@ -17,7 +17,7 @@ struct AvailabilityCard {
         }
         // Without an objective, no availability is good or bad.
         let tone = cluster.slo.map { Tone($0.status) } ?? .neutral
-        let downtime = "About \(YearFormat.time(minutes: year.downtimeMinutes)) of downtime. "
+        let downtime = "About \(YearFormat.time(minutes: year.downtimeMinutes)) of downtime\(year.estimateClause). "
         let parts = [
             Markup.text("p", class: "figure", YearFormat.availability(year.availability)), scale(year),
             objective,

@@ -36,7 +36,7 @@ extension ClusterOverview.Event {
     /// Compares the p99 with the limit; nil if it is well below the limit, or unbounded.
     var limitClause: String? {
         guard ends == .alone, status != .ok, let tail = downtime.p99, tail > 0.9 * limit else { return nil }
-        return "the p99 of \(tailText) is \(tail > limit ? "over" : "near") the limit of \(limitText)"
+        return "\(tailText) (\(downtime.tailName)) is \(tail > limit ? "over" : "near") the limit of \(limitText)"
     }
 
     /// The cause, and the action that ends the downtime or the state that the event leaves; nil if it has none.

@@ -102,13 +102,13 @@ extension ClusterOverview {
     }
 
     /// The workload up to which the events are survived.
-    var loadNotes: [String] { BreakingPointSection(breakingPoints).sentences }
+    var loadNotes: [String] { BreakingPointSection(breakingPoints).upperBounds }
 
     /// The downtime in a year, and how long the cluster has a single point of failure.
     var yearNote: String? {
         guard let year else { return nil }
         return "About \(YearFormat.time(minutes: year.downtimeMinutes)) of downtime "
-            + "(\(YearFormat.availability(year.availability)) available). \(exposureNote(year))"
+            + "(\(YearFormat.availability(year.availability)) available)\(year.estimateClause). \(exposureNote(year))"
     }
 
     /// The percentage of the year in which one worker, or one zone, is a single point of failure.
@@ -158,8 +158,8 @@ extension ClusterOverview {
         let runsWithFixes = range(events.compactMap { $0.fix?.downtime.count }).map { " (\($0) with fixes)" } ?? ""
         var sentences = ["Forecast from \(runs) \(Set(counts) == [1] ? "run" : "runs") per event\(runsWithFixes)."]
         // `.alone` means that the cluster recovers without intervention.
-        if events.contains(where: { $0.ends == .alone && $0.downtime.count < 100 }) {
-            sentences.append("Below 100 runs, p99 is about the longest run.")
+        if events.contains(where: { $0.ends == .alone && $0.downtime.count < Phrase.runsForP99 }) {
+            sentences.append("The tail is the worst run, or the p99 if an event has \(Phrase.runsForP99) runs or more.")
         }
         let samples = events.compactMap { event -> String? in
             guard let skippedCount = event.notSimulated, skippedCount > 0 else { return nil }
@@ -211,4 +211,5 @@ extension YearSummary {
     static let minutesPerYear = 365.25 * 24 * 60
 
     var availability: Double { 1 - downtimeMinutes / Self.minutesPerYear }
+    var estimateClause: String { estimate.map { " at default rates, mainly \($0)" } ?? "" }
 }

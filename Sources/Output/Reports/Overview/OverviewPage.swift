@@ -36,7 +36,8 @@ extension OverviewResult: Reportable {
         let rows = cluster.eventsByStatus.map { event -> [String] in
             var status = event.accepted == nil ? event.status.label : ClusterOverview.acceptedLabel
             if event.isUndecided { status += " *" }
-            let figures = [event.downtimeText, event.tailText, event.limitText, event.fixColumn ?? ""]
+            let tail: String = event.tailText.isEmpty ? "" : "\(event.tailText) (\(event.downtime.tailName))"
+            let figures = [event.downtimeText, tail, event.limitText, event.fixColumn ?? ""]
             return [status, event.words, event.id] + figures + [cluster.explanation(of: event) ?? ""]
         }
         var notes = (cluster.verdictNotes + [cluster.growthNote]).map { "\($0.text.capitalizedFirst)." }
@@ -49,7 +50,7 @@ extension OverviewResult: Reportable {
         let check = cluster.assumptionNote?.command.map { "To check the live servers: \($0)" }
         let method = [cluster.legend, cluster.assumptionNote?.text, check, cluster.methodNote].compactMap(\.self)
         let table = Report.Block.table(
-            ["", "event", "ID", "downtime, p50", "p99", "limit", "with fix", "notes"], rows, left: [0, 1, 2, 7])
+            ["", "event", "ID", "downtime, p50", "tail", "limit", "with fix", "notes"], rows, left: [0, 1, 2, 7])
         let fixes = cluster.fixes.flatMap { [Report.Block.paragraph("[\($0.id)] \($0.sentences)"), .code($0.apply)] }
         let gate = cluster.keepGreen.map {
             [Report.Block.paragraph("To catch regressions, run this in CI:"), .code([$0])]

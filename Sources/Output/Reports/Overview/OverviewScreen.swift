@@ -129,7 +129,7 @@ package struct OverviewScreen {
     private func forecasts(hasClients: Bool) -> [StyledLine] {
         let year = cluster.year.map {
             "\(YearFormat.time(minutes: $0.downtimeMinutes)) of downtime (\(YearFormat.availability($0.availability)) "
-                + "available). More: rehearse availability"
+                + "available)\($0.estimateClause). More: rehearse availability"
         }
         // Two lines, less the room that wrapping wastes.
         let clients = hasClients ? cluster.applicationLine(room: 2 * (width - labelWidth) - 12) : nil

@@ -170,8 +170,9 @@ struct AdvicePage {
             let parts = [fault.why ?? "", Amounts.stillMissing(fault.aftermath)].filter { !$0.isEmpty }
             return parts.isEmpty ? nil : .paragraph("\(fault.fault) (\(parts.joined(separator: "; ")))")
         }
+        let tail: String = Phrase.tail(runs: result.faults.map(\.outage.count))
         return Report.Section(
-            "Simulated faults", [.table(["fault", "recovered", "write downtime, p50", "p99"], rows)] + problems)
+            "Simulated faults", [.table(["fault", "recovered", "write downtime, p50", tail], rows)] + problems)
     }
 
     private var rescue: Report.Section {

@@ -31,7 +31,7 @@ enum Amounts {
         Phrase.percentInterval(low: interval.low ?? 0, high: interval.high ?? 1)
     }
 
-    /// A duration with its 95 % interval, if it has one: "24.60 s (24.20 to 25.10 s)".
+    /// A duration with its 95 % interval, if it has one: "24.6 s (24.2 to 25.1 s)".
     static func estimate(_ estimate: EstimateValue) -> String {
         let value = downtime(estimate.value)
         guard let ends = estimate.interval, ends.low != ends.high else { return value }
@@ -50,7 +50,7 @@ enum Amounts {
         return "\(value) (\(Phrase.small(max(0, low))) to \(Phrase.small(high)))"
     }
 
-    /// A fraction with its 95 % interval: "81.0 % (72.2 to 87.5 %)".
+    /// A fraction with its 95 % interval: "81 % (72 to 88 %)".
     static func share(_ share: some IntervalEstimate) -> String {
         guard let value = share.value else { return "-" }
         return Phrase.percent(value) + (share.interval.map { " (\(percents($0)))" } ?? "")
@@ -90,4 +90,8 @@ enum Amounts {
 
     /// Formats a count from a result.
     static func grouped(_ value: Double) -> String { Phrase.amount(value.rounded()) }
+}
+
+extension SummaryStatistic {
+    func label(runs: Int) -> String { self == .p99 ? Phrase.tail(runs: runs) : rawValue }
 }

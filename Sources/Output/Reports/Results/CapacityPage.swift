@@ -153,8 +153,8 @@ struct CapacityPage {
         guard let factor = limit.factor else { return "-" }
         let keys = result.demand.keys
         let writes = result.demand.writesPerSecond * (result.demand.peak ?? 1)
-        let rate = "\(Phrase.amount(writes * factor)) writes/s"
-        return limit.unit == .seconds ? rate : "\(Phrase.amount(keys * factor)) keys, \(rate)"
+        let rate = "\(Phrase.estimate(writes * factor)) writes/s"
+        return limit.unit == .seconds ? rate : "\(Phrase.estimate(keys * factor)) keys, \(rate)"
     }
 
     private func when(_ limit: CapacityLimit) -> String {

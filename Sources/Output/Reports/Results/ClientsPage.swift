@@ -1,4 +1,5 @@
 import Results
+import Wording
 
 /// The recovery times of applications after a fault (`rehearse.clients/v1`) as a report.
 ///
@@ -107,7 +108,8 @@ struct ClientsPage {
         let serversNeverRecover = fault.servers.map { $0.unended == $0.count } ?? false
         let listed = serversNeverRecover ? [] : clients
         rows += listed.map { [name($0), $0.accessText] + cells($0.back, fault) }
-        var header = ["client", "entry", "p50", "p90", "p99", "not back within \(fault.horizon)"]
+        let tail: String = Phrase.tail(runs: clients.map(\.back.count))
+        var header = ["client", "entry", "p50", "p90", tail, "not back within \(fault.horizon)"]
         // All clients connect the same way: omit that column to leave room for the times.
         let omitsAccess = room == .narrow && Set(clients.map(\.accessText)).count == 1
         if omitsAccess {

@@ -13,8 +13,9 @@ struct LossesPage {
                 Amounts.estimate(row.unavailable.estimate(.p50)), Amounts.duration(row.unavailable.p99 ?? .infinity),
             ]
         }
+        let tail: String = Phrase.tail(runs: result.rows.map(\.unavailable.count))
         let table = Report.Table(
-            header: ["fault", "protection", "writes lost, mean", "p99", "any lost", "write downtime, p50", "p99"],
+            header: ["fault", "protection", "writes lost, mean", tail, "any lost", "write downtime, p50", tail],
             rows: rows,
             left: [0, 1])
         return StudyFrame(result.header, result.study, result.advice, result.provenance).report(

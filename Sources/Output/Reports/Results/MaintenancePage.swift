@@ -36,8 +36,9 @@ struct MaintenancePage {
             let recovery = losesKeys ? "loses keys" : Phrase.percent(operation.aftermath.recovered.value ?? 0)
             return [name(operation)] + figures + [length, recovery]
         }
+        let tail: String = Phrase.tail(runs: operations.filter { $0.end == .done }.map(\.anySlot.count))
         return Report.Section(
-            "Write downtime", [.table(["operation", "p50", "p99", "worst shard, p50", "takes", "recovers"], rows)])
+            "Write downtime", [.table(["operation", "p50", tail, "worst shard, p50", "takes", "recovers"], rows)])
     }
 
     private var remainingProblems: Report.Section {

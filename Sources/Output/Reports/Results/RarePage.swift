@@ -46,7 +46,7 @@ struct RarePage {
             tone: tone, verdict: "The event \(result.event) has a probability of about \(RarePage.formatted(value))",
             explanation: result.trusted ? [] : ["Too few runs have the event for a reliable estimate."],
             tiles: [
-                Tile("1 in \(Amounts.grouped(1 / value))", "runs has the event", tone),
+                Tile("1 in \(Phrase.estimate((1 / value).rounded()))", "runs has the event", tone),
                 Tile(upperBound, "upper end of the 95 % interval", tone), hitsTile,
             ])
     }
@@ -66,7 +66,7 @@ struct RarePage {
             intervalHigh.map { "\(RarePage.formatted(intervalLow)) to \(RarePage.formatted($0))" } ?? "unknown"
         let runsPerEvent = (1 / value).rounded()
         return "a probability of \(RarePage.formatted(value)) (95 %: \(interval))"
-            + (runsPerEvent > 1 ? ", once in \(Phrase.amount(runsPerEvent)) runs." : ".")
+            + (runsPerEvent > 1 ? ", once in \(Phrase.estimate(runsPerEvent)) runs." : ".")
     }
 
     private var sampleNote: String {

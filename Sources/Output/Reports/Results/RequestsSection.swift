@@ -29,7 +29,7 @@ struct RequestsSection {
             return "\(Phrase.amount(requests.lastingPerSecond.rounded(.up))) of \(Phrase.amount(requests.perSecond)) a "
                 + "second still fail or time out at the end"
         }
-        return "\(Phrase.amount(requests.failed)) fail and \(Phrase.amount(requests.timedOut)) time out, at "
+        return "\(Phrase.estimate(requests.failed)) fail and \(Phrase.estimate(requests.timedOut)) time out, at "
             + "\(Phrase.amount(requests.perSecond)) a second"
     }
 

@@ -1,4 +1,5 @@
 import Results
+import Wording
 
 /// The race between a restart and a failover (`rehearse.restart/v1`) as a report.
 struct RestartPage {
@@ -16,6 +17,10 @@ struct RestartPage {
             ])
     }
 
+    private static func headings(_ outcomes: [RestartResult.Outcome]) -> [String] {
+        ["promoted", "write downtime, p50", Phrase.tail(runs: outcomes.map(\.outage.count))]
+    }
+
     private static func cells(_ outcome: RestartResult.Outcome) -> [String] {
         [Amounts.share(outcome.promoted)] + [.p50, .p99].map { Amounts.estimate(outcome.outage.estimate($0)) }
     }
@@ -27,7 +32,7 @@ struct RestartPage {
         let rows = curve.points.map { [Amounts.duration($0.away)] + RestartPage.cells($0.outcome) }
         return Report.Section(
             "The master comes back \(address(curve))",
-            [.table(["down for", "promoted", "write downtime, p50", "p99"], rows)])
+            [.table(["down for"] + Self.headings(curve.points.map(\.outcome)), rows)])
     }
 
     private var actualRestarts: Report.Section {
@@ -35,7 +40,7 @@ struct RestartPage {
         let rows = faults.compactMap { fault, outcome in outcome.map { [fault] + RestartPage.cells($0) } }
         return Report.Section(
             "Results with this cluster's own start and stop times",
-            [.table(["fault", "promoted", "write downtime, p50", "p99"], rows)])
+            [.table(["fault"] + Self.headings(faults.compactMap(\.1)), rows)])
     }
 
     private var figure: Report.Picture? {

@@ -8,13 +8,14 @@ struct RunCosts {
     let result: RunResult
 
     private var figures: FigureSpreads { result.figures }
+    private var atTail: String { Phrase.atTail(runs: result.replications) }
 
     var section: Report.Section {
         let lines = [dataLoss, emptyDataset, minReplicas, stalls, reads, elections, falseFailovers]
         return Report.Section("Other effects", lines.compactMap { $0.map { .line($0) } }, isPlain: true)
     }
 
-    private func amount(_ value: Double?) -> String { value.map(Phrase.amount) ?? "-" }
+    private func amount(_ value: Double?) -> String { value.map(Phrase.estimate) ?? "-" }
     private func duration(_ value: Double?) -> String { value.map(Amounts.duration) ?? "-" }
     private func occurs(_ figure: Figure) -> Bool { (figures[figure]?.mean ?? 0) > 0 }
 
@@ -30,7 +31,7 @@ struct RunCosts {
             return "Data loss: not counted, because no write load is set (\(loadHint))"
         }
         return "Data loss: \(amount(figures[.writesLost]?.mean)) acknowledged writes on average, "
-            + "\(amount(figures[.writesLost]?.p99)) at p99"
+            + "\(amount(figures[.writesLost]?.p99)) \(atTail)"
     }
 
     /// - Parameter lost: the mean number of shards that lose all their keys.
@@ -81,7 +82,7 @@ struct RunCosts {
     private var elections: String? {
         guard occurs(.elections) else { return nil }
         let most = (figures[.elections]?.p99 ?? 0).rounded(.up)
-        return "Elections: \(amount(figures[.elections]?.mean)) on average, \(amount(most)) at p99"
+        return "Elections: \(amount(figures[.elections]?.mean)) on average, \(amount(most)) \(atTail)"
     }
 
     var falseFailovers: String? {

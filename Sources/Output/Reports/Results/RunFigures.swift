@@ -43,7 +43,7 @@ struct RunFigures {
             marks.append(.line(worst, .second, dashed: true, name: "the worst shard"))
         }
         let bars = bars(at: { $0 })
-        marks.append(.horizontalBars(bars, .text, name: "p50, p90, p95, p99 with their 95 % intervals"))
+        marks.append(.horizontalBars(bars, .text, name: "percentiles with their 95 % intervals"))
         return Report.Picture(
             title: "Distribution of write downtime",
             description:
@@ -70,7 +70,7 @@ struct RunFigures {
         let ticks = labels.filter { $0.position <= last.x * 1.01 }.map { Chart.Tick($0.position, $0.text) }
         return Report.Picture(
             title: "Tail of the write downtime, by percentile",
-            description: "The downtime at each percentile. On this axis, p90, p99 and p99.9 are evenly spaced. "
+            description: "The downtime at each percentile, on an axis that stretches the tail. "
                 + quantilesText,
             chart: Chart(
                 x: Chart.Axis("percentile of runs", low: 1, high: last.x * 1.2, isLogarithmic: true, ticks: ticks),
@@ -91,7 +91,8 @@ struct RunFigures {
     }
 
     private var quantilesText: String {
-        let quantiles = [(anySlot.p50, "50 % of runs recover"), (anySlot.p90, "90 %"), (anySlot.p99, "99 %")]
+        let tail: String = result.replications < Phrase.runsForP99 ? "all \(result.replications)" : "99 %"
+        let quantiles = [(anySlot.p50, "50 % of runs recover"), (anySlot.p90, "90 %"), (anySlot.p99, tail)]
         let known = quantiles.compactMap { time, phrase in time.map { "\(phrase) within \(Amounts.duration($0))" } }
         return known.isEmpty ? "" : known.joined(separator: ", ").capitalizedFirst + "."
     }

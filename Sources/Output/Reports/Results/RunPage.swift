@@ -182,7 +182,8 @@ struct RunPage {
             guard let ends = outage.intervals[quantile], ends.low != nil else { return value }
             return "\(value) (95 %: \(Amounts.durations(ends)))"
         }
-        return "Write downtime is \(quantile(.p50)) at the median and \(quantile(.p99)) at the 99th percentile."
+        let atTail: String = Phrase.atTail(runs: result.replications)
+        return "Write downtime is \(quantile(.p50)) at the median and \(quantile(.p99)) \(atTail)."
     }
 
     // MARK: How it ends
@@ -253,8 +254,10 @@ struct RunPage {
     }
 
     private func table(_ outage: Downtime) -> Report.Block {
+        let runs: Int = result.replications
+        let tail: String = runs < Phrase.runsForP99 ? Phrase.tail(runs: runs) : "99 % of runs (p99)"
         let quantiles: [(String, SummaryStatistic)] = [
-            ("50 % of runs (p50)", .p50), ("90 % of runs (p90)", .p90), ("99 % of runs (p99)", .p99),
+            ("50 % of runs (p50)", .p50), ("90 % of runs (p90)", .p90), (tail, .p99),
         ]
         let rows = quantiles.map { label, quantile in
             let value = outage[quantile].map { "at most \(Amounts.duration($0))" }
@@ -308,7 +311,9 @@ struct RunPage {
             }
             return isWide ? cells : cells + [interval(.p50)]
         }
-        let names = statistics.map(\.rawValue)
+        let tail: String = Phrase.tail(runs: reached.map { _, stage in stage.count })
+        // The number of runs has its own column.
+        let names: [String] = statistics.map { $0 == .p99 ? String(tail.prefix { $0 != " " }) : $0.rawValue }
         let header =
             ["After the fault", "runs"] + (isWide ? names.flatMap { [$0, "95 %"] } : names + ["95 % of the p50"])
         return plainSection(

@@ -80,7 +80,7 @@ struct RunScreen {
     private func summary(of outage: Downtime) -> String {
         var parts: [String] = [SummaryStatistic.p50, .p90, .p99].compactMap { quantile in
             guard let value = outage[quantile] else { return nil }
-            var label = quantile.rawValue
+            var label = quantile.label(runs: result.replications)
             if quantile == .p50, let ends = outage.intervals[quantile], ends.low != nil, ends.high != nil {
                 label += "; 95 %: \(Amounts.durations(ends))"
             }

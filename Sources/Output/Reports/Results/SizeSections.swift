@@ -43,7 +43,7 @@ struct SizeSections {
         let table = Report.Table(
             header: ["resource", "today", "needed", "", "full", "reason"], rows: rows, left: [0, 3, 4, 5])
         guard let later = result.later else { return Report.Section("Sizes for this workload", [.table(table)]) }
-        func amount(_ value: Double?) -> String { value.map(Phrase.amount) ?? "?" }
+        func amount(_ value: Double?) -> String { value.map(Phrase.estimate) ?? "?" }
         let keys = amount(later.keys)
         let reads = amount(later.readsPerSecond)
         let writes = amount(later.writesPerSecond)

@@ -95,6 +95,8 @@ struct TradeoffPage {
 
     private static func timeout(_ point: TradeoffResult.Point) -> String { Amounts.setting(Double(point.timeout)) }
 
+    private var tail: String { Phrase.tail(runs: result.points.map(\.outage.count)) }
+
     /// The table for 80 columns, which has room for the intervals of only one column.
     private var briefNumbers: Report.Table {
         let rows = result.points.map { point -> [String] in
@@ -105,7 +107,7 @@ struct TradeoffPage {
             ]
         }
         return Report.Table(
-            header: ["timeout", "downtime p50", "p99", "promoted", "false failovers per month", ""], rows: rows,
+            header: ["timeout", "downtime p50", tail, "promoted", "false failovers per month", ""], rows: rows,
             left: [0, 4, 5])
     }
 
@@ -120,7 +122,7 @@ struct TradeoffPage {
             ]
         }
         return Report.Table(
-            header: ["timeout", "downtime p50", "downtime p99", "promoted", "false failovers per month", ""],
+            header: ["timeout", "downtime p50", "downtime \(tail)", "promoted", "false failovers per month", ""],
             rows: rows,
             left: [0, 5])
     }

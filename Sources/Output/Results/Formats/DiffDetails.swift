@@ -65,6 +65,10 @@ extension DiffResult {
         package var differs: Bool
         /// The direction of the change; nil if it has none.
         @OmittedIfNil package var verdict: Change.Direction?
+        /// True if an event's median improves, but its slowest runs get clearly worse. It then has no direction.
+        @OmittedIfNil package var hasLongerTail: Bool?
+        /// The estimated setting from which most of the figure comes, as a key of `--set`.
+        @OmittedIfNil package var estimate: String?
 
         package init(
             id: String, kind: Kind, words: String, before: Cell, after: Cell, differs: Bool,

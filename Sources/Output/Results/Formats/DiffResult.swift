@@ -144,6 +144,8 @@ package struct DiffResult: CommandResult {
         @OmittedIfNil package var undecided: Bool?
         /// The only regression is that the event was survived, and is now undecided.
         @OmittedIfNil package var becomesUndecided: Bool?
+        /// The event is DOWN only after the change.
+        @OmittedIfNil package var becomesDown: Bool?
         /// The reason for accepting the risk of this event, which then fails no gate.
         @OmittedIfNil package var accepted: String?
 

@@ -1,3 +1,5 @@
+import Wording
+
 /// The statistics that summarise a distribution.
 package enum SummaryStatistic: String, CaseIterable, Sendable { case mean, p50, p90, p95, p99 }
 
@@ -57,7 +59,7 @@ package struct DurationSummary: SummaryValues, Codable, Sendable {
     /// The 90th percentile.
     package var p90: Double?
 
-    /// The 99th percentile.
+    /// The 99th percentile; with fewer than 100 runs, the worst run.
     package var p99: Double?
     /// The 95 % intervals of the mean (Student's t) and the quantiles (order statistics). An end is nil if there are
     /// too few runs to bound it.
@@ -77,6 +79,14 @@ package struct DurationSummary: SummaryValues, Codable, Sendable {
     }
 
     package var p95: Double? { nil }
+
+    /// The name of `p99` in text. With few runs, it is the worst of them.
+    package var tailName: String { Phrase.tail(runs: count) }
+
+    /// Labels the formatted `p99`: "p99 9 s", or "worst of 12: 9 s".
+    package func labellingTail(_ time: String) -> String {
+        "\(tailName)\(count < Phrase.runsForP99 ? ":" : "") \(time)"
+    }
 
     package func estimate(_ statistic: SummaryStatistic) -> EstimateValue {
         EstimateValue(value: self[statistic], interval: intervals?[statistic])

@@ -142,6 +142,8 @@ package struct YearSummary: Codable, Sendable {
     package var downtimeMinutes: Double
     /// The number of simulated years.
     package var years: Int
+    /// The default rate that adds the most downtime, as a key of `--set`; nil unless most of it comes from defaults.
+    @OmittedIfNil package var estimate: String?
 
     package init(workerExposure: Double, zoneExposure: Double? = nil, downtimeMinutes: Double, years: Int) {
         self.workerExposure = workerExposure
