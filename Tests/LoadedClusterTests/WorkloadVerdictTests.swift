@@ -21,7 +21,8 @@ struct WorkloadVerdictTests {
         let cluster = try LoadedCluster(
             LoadedCluster.sized + ["demand.growth=10%/month"], directives: LoadedCluster.buffer("40m 0 0"))
         let point = try #require(try cluster.assessment.breakingPoint(of: [cluster.result(of: .loseWorker)]))
-        #expect((1.9...2).contains(point.factor) && point.cause == .resync(.outputBuffer))
+        let failure: ResyncFailure? = if case .run(let run, _) = point.cause { run.resyncFailure } else { nil }
+        #expect((1.9...2).contains(point.factor) && failure == .outputBuffer)
         #expect((6.7...7.3).contains(try #require(point.months)))
     }
 

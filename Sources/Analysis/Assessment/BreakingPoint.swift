@@ -1,19 +1,16 @@
 package import Capacity
+import ClusterModel
 import Statistics
 package import Survival
 package import SystemModel
 
 /// The workload up to which an event is survived.
 package struct BreakingPoint: Sendable {
-    package enum Cause: Sendable, Equatable {
-        case resync(ResyncFailure)
-        case harm(Harm)
+    package enum Cause: Sendable {
+        /// A run that fails just beyond the point, with the cluster at that workload.
+        indirect case run(FaultRun, in: SystemModel)
         /// The event is survived until the workload reaches a hard limit.
         case limit(LimitUse)
-
-        package init(_ run: FaultRun) {
-            self = run.resyncFailure.map(Cause.resync) ?? .harm(run.harm ?? .tooSlow)
-        }
     }
 
     package let kind: FaultKind
@@ -38,15 +35,15 @@ extension Assessment {
         -> BreakingPoint?
     {
         let failsAnyway = results.contains { result in
-            // A failing resync and data that does not fit depend on the workload. Any other harm does not.
-            if result.resyncFailure != nil { return false }
+            // Data that does not fit depends on the workload too. Any other harm does not.
+            if result.failsWithData { return false }
             if result.runs.harm != nil { return true }
             return result.verdict.harm != nil && result.verdict.harm != .doesNotFit
         }
-        let criticalResult = results.first { $0.resyncFailure != nil || $0.failureIfFull != nil } ?? results.worst
+        let criticalResult = results.first { $0.failsWithData || $0.failureIfFull != nil } ?? results.worst
         guard !failsAnyway, let criticalResult, let scale = WorkloadModel(model) else { return nil }
         let test =
-            criticalResult.resyncFailure == nil
+            !criticalResult.failsWithData
             ? LoadTest(criticalResult.runs, defaultLimit: defaultLimit(of: criticalResult.kind))
             : LoadTest(anyHarmOf: criticalResult.runs)
         return try BreakingPointSearch(
@@ -54,6 +51,11 @@ extension Assessment {
             effort: effort, confirmingRuns: isConfirmed ? criticalResult.runs.count : 0
         ).run(criticalResult)
     }
+}
+
+extension FaultResult {
+    /// A resync fails, or a probe stops a server that loads its data. Less data may avoid either.
+    fileprivate var failsWithData: Bool { resyncFailure != nil || obstacle == .stoppedByProbe }
 }
 
 /// Bisects the workload. The formulas give the point at which a single resync fails or the data no longer fits, and the
@@ -92,12 +94,12 @@ private struct BreakingPointSearch {
             // The size of the dataset is unknown, so the position is a fraction of the largest one that fits.
             path = { fullest.holding(keys: fullest.keys.value * $0) }
             let simulatedPoint = try simulate(path, in: Self.minFactor...1, within: Self.coarsePrecision)
-            point = simulatedPoint ?? (position: 1, cause: BreakingPoint.Cause(failure))
+            point = simulatedPoint ?? (position: 1, cause: .run(failure, in: model(at: fullest)))
         } else {
             guard scale.workload.isSizeKnown, today.keys.value > 0 else { return nil }
             path = today.scaled
             let isOverCeiling = (ceiling?.factor ?? 1) < 1
-            let failsToday = result.resyncFailure != nil || isOverCeiling
+            let failsToday = result.failsWithData || isOverCeiling
             let range = failsToday ? Self.minFactor...1 : 1...Self.maxFactor
             point = try search(path, in: range, ceilingAt: ceiling?.factor, passesAtStart: !failsToday)
         }
@@ -149,7 +151,7 @@ private struct BreakingPointSearch {
         // A rare harm begins earlier. A position that fails costs few runs, so the search descends in growing steps.
         var step: Double = Self.precision
         while point.position > range.lowerBound, let failure = try harmfulRun(with: path(point.position)) {
-            point = (max(range.lowerBound, point.position / step), BreakingPoint.Cause(failure))
+            point = (max(range.lowerBound, point.position / step), .run(failure, in: model(at: path(point.position))))
             step *= Self.precision
         }
         return point
@@ -215,7 +217,7 @@ private struct BreakingPointSearch {
                 lastPassed = position
                 return false
             }
-            cause = BreakingPoint.Cause(failure)
+            cause = .run(failure, in: store.model)
             return true
         }
         return cause.map { (lastPassed, $0) }

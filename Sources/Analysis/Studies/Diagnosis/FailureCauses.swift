@@ -115,7 +115,9 @@ extension CauseReader {
 
     /// "node1 runs", "zone a has" or "w1 and w2 run"; nil without workers.
     private func placeThatRuns(_ workers: [String]) -> String? {
-        guard workers.count > 1 else { return workers.first.map { "\($0) runs" } }
+        guard workers.count > 1 else {
+            return workers.first.map { model.kubernetes == nil ? "host \($0) runs" : "\($0) runs" }
+        }
         let domain: FaultDomain? = (model.faultDomains + model.zones).first { workers.allSatisfy($0.workers.contains) }
         return domain.map { "\($0.displayName) has" } ?? "\(names(ofWorkers: workers)) run"
     }

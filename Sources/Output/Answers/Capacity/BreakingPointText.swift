@@ -19,8 +19,7 @@ extension BreakingPoint.Cause {
 
     fileprivate var id: String {
         switch self {
-        case .resync(let failure): failure.rawValue
-        case .harm(let harm): harm.rawValue
+        case .run(let run, _): run.resyncFailure?.rawValue ?? (run.harm ?? .tooSlow).rawValue
         case .limit(let limit): Self.limitIDs[limit.name] ?? limit.name
         }
     }
@@ -28,16 +27,11 @@ extension BreakingPoint.Cause {
     /// The description as a clause.
     var phrase: String {
         switch self {
-        case .resync(let failure): failure.phrase
-        case .harm(.tooSlow): "the downtime is over the limit"
-        case .harm(let harm): harm.phrase
+        case .run(let run, let model):
+            (run.harm == nil ? "the downtime is over the limit, with " : "") + Diagnosis(of: run, in: model).brief
         case .limit(let limit): "\(limit.reached): \(limit.consequence)"
         }
     }
-}
-
-extension ResyncFailure {
-    var phrase: String { Outcome.Obstacle(self).rawValue }
 }
 
 extension BreakingPoint {
@@ -59,6 +53,7 @@ extension EventLimit {
             usedMemory: point.usedMemory.rounded(), months: point.months?.finite(decimals: 1),
             date: point.months.flatMap { months in model.workload?.demand.asOf.map { "\($0.adding(months: months))" } },
             cause: point.cause.id, consequence: point.cause.phrase)
+        if case .run(let run, let loaded) = point.cause { diagnosis = Diagnosis(of: run, in: loaded) }
         if events.contains(where: { $0.kind == point.kind && $0.result.downtime.p99.value > $0.limit }) {
             overDowntimeLimit = true
         }

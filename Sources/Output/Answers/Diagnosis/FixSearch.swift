@@ -25,7 +25,7 @@ struct FixSearch {
 
     /// The changes that may remove a cause, the cheapest first.
     private static let suggestions: [(causes: [String], changes: [String])] = [
-        (["livenessProbe", "startupProbe"], ["liveness", "liveness sizes"]),
+        (["livenessProbe", "startupProbe"], ["liveness", "liveness lazy-flush", "liveness lazy-flush sizes"]),
         (["unnoticedExit"], ["liveness=ping"]),
         (["newAddresses", "oldMasterAddress"], ["rejoin"]),
         (["noPersistence", "oldSnapshot"], ["aof"]),

@@ -39,7 +39,7 @@ extension ClusterSimulation {
             return Absence(server: p, reason: .cutOff, outlook: .keptAway)
         }
         if let reason = stepOfReturn(of: p) { return Absence(server: p, reason: reason, outlook: .returning) }
-        return Absence(server: p, reason: followsUnusedAddress(p) ? .oldMasterAddress : .notInSync, outlook: .stuck)
+        return Absence(server: p, reason: followsOldAddress(p) ? .oldMasterAddress : .notInSync, outlook: .stuck)
     }
 
     /// A master needs no slots, and a replica may get its master's stream through another replica.
@@ -120,10 +120,14 @@ extension ClusterSimulation {
     }
 
     /// Redis does not follow a new address of its master that it learns by gossip alone; Valkey does (#965).
-    func followsUnusedAddress(_ p: Int) -> Bool {
+    func followsOldAddress(_ p: Int) -> Bool {
         guard processes[p].state == .running, nodes[p].isReplica, !nodes[p].replication.linkUp else { return false }
         let source = nodes[p].replication.following
-        return source != noAddress && network.addresses.resident(at: source) < 0
+        guard source != noAddress, nodes[p].master != noPeer else { return false }
+        // With hostNetwork, another server may have that address by now.
+        let master: Int = recorder.process(of: nodes[p].table.peers[Int(nodes[p].master)].id, count: count)
+        let resident: Int = network.addresses.resident(at: source)
+        return resident < 0 || resident != master
     }
 }
 

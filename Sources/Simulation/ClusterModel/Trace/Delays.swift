@@ -52,6 +52,8 @@ extension ClusterSimulation {
     private func refusal(by p: Int, at time: Int64) -> Delay.Reason {
         if nodes[p].isReplica || processes[p].writesPausedUntil > time { return .handover }
         guard !nodes[p].stateIsOk else {
+            // A new master has yet to save its nodes.conf.
+            if wouldAcceptWrites(p, at: time) { return .election }
             if faults.hasFullDisk(p, at: time) { return .master(.diskFull) }
             return hasGoodReplicas(p) ? .refusedWrites : .tooFewReplicas
         }

@@ -206,9 +206,9 @@ extension ClusterSimulation {
         note(noProcess, at: horizon, "not recovered: " + reasons.joined(separator: "; "))
     }
 
-    /// Adds trace lines for replicas that wait for their master at an unused address.
+    /// Adds trace lines for replicas that wait for their master at its old address.
     func traceStrandedReplicas(at horizon: Int64) {
-        for p in 0..<count where followsUnusedAddress(p) {
+        for p in 0..<count where followsOldAddress(p) {
             let source = nodes[p].replication.following
             note(p, at: horizon, "has no link to its master: it still follows \(bus.addresses[Int(source)].ip)")
         }
