@@ -93,7 +93,7 @@ struct ClosedFormTests {
     }
 
     @Test func aYearNamesTheDefaultRateBehindItsDowntime() throws {
-        let state = try Ring(workers: 6, zones: 1, isKubernetes: false).state()
+        let state = try Ring(zones: 1, isKubernetes: false).state(Ring.only().filter { !$0.contains("zoneFailure") })
         #expect(try state.forecast(years: 20).mainEstimate(in: state.model) == "environment.rates.zoneFailure")
     }
 

@@ -84,10 +84,10 @@ struct UpgradeTests {
         #expect(study.verdict(for: 0.99) == .needsRepairs)
     }
 
-    @Test("Ten years are too few to pass if a zone's failure could use up the error budget")
+    @Test("Ten years without a zone's failure still show that it uses up the error budget")
     func fewYears() throws {
         let state = try Ring(zones: 1, isKubernetes: false).state(Ring.only("rates.zoneFailure=0.001/year"))
-        #expect(try AvailabilityStudy(Assessment(state, .forTests), years: 10).verdict(for: 0.9999999) == .tooClose)
+        #expect(try AvailabilityStudy(Assessment(state, .forTests), years: 10).verdict(for: 0.9999999) == .missed)
     }
 
     @Test("A replica that is down makes only its own master's crash fatal, and no event is blamed for that")

@@ -150,7 +150,7 @@ struct CapacityCards {
             let misses: String = size.missesPerSecond.map { ", \(Phrase.estimate($0.rounded())) misses a second" } ?? ""
             let bounds: String = "\(Digits.fixed(size.low * 100, 0)) to \(Phrase.use(size.high))"
             return BarChart.Row(
-                label: name, value: size.hitRate.map { "\(Digits.fixed($0 * 100, 1)) %" } ?? bounds,
+                label: name, value: size.hitRate.map(Phrase.percent) ?? bounds,
                 marks: [.range(from: size.low, to: size.high), .bar(size.hitRate ?? size.low)]
                     + [cache.hitRate.map { BarChart.Mark.rule($0.ceiling) }].compactMap(\.self),
                 detail: "\(KubernetesUnits.approximate(size.maxmemory)) a server\(misses)")

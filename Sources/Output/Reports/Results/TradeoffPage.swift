@@ -107,7 +107,7 @@ struct TradeoffPage {
             ]
         }
         return Report.Table(
-            header: ["timeout", "downtime p50", tail, "promoted", "false failovers per month", ""], rows: rows,
+            header: ["timeout", "downtime p50", tail, "promoted", "false failovers a month", ""], rows: rows,
             left: [0, 4, 5])
     }
 
