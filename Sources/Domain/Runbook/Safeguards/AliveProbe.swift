@@ -13,9 +13,10 @@ package enum AliveProbe {
     /// - Parameter field: `livenessProbe` or `startupProbe`.
     package static func edit(of probe: LivenessProbe, at field: String, in model: SystemModel) -> FileChange.Edit {
         let cli = RedisCLI(model)
-        // The probe's own timeout is not enough to detect a hung server: Kubernetes ignored it before 1.20, and with
-        // containerd 1.6 it did not end a pipeline.
-        let ping: String = cli.call("PING", timeoutSeconds: probe.timeoutSeconds)
+        // The probe's own timeout did not end a pipeline under containerd 1.6, so the command gets one too. But a probe
+        // that tolerates hangs today keeps doing so, or a storage stall would begin to restart every server.
+        let detectsHangs: Bool = probe.failsOnTimeout(under: model.kubernetes?.version ?? .current)
+        let ping: String = detectsHangs ? cli.call("PING", timeoutSeconds: probe.timeoutSeconds) : cli.call("PING")
         let body: [String] = [cli.loginLine, "\(ping) | \(replyCheck)"].compactMap(\.self)
         let script = HookScript(
             marker: "alive-probe v1", definition: ["alive() ("] + body.map { "  \($0)" } + [")"], function: "alive")
