@@ -18,7 +18,7 @@ struct SupportedClaimTests {
     }
 
     @Test func aLongerTailIsNotBetter() throws {
-        let text: String = try ask("what-if", "timeout=15s drain")
+        let text: String = try ask("what-if", "rejoin timeout=15s drain")
         #expect(text.contains("drain has a longer tail") && text.contains("mixed drain"), "\(text)")
     }
 

@@ -29,7 +29,7 @@ struct WhatIfTests {
         ("workers=3 storage=local", ["better lose-worker until you act", "cost pods tied to their worker 0 6"]),
         ("nfs-latency=1ms,20ms,200ms freeze-master", ["today 1ms 20ms 200ms", "worse with nfs-latency=200ms"]),
         ("hook probe pdb drain", ["pdb: add a PodDisruptionBudget", "better drain"]),
-        ("appendonly=no nfs-stall for=2m", ["other events get worse", "Also WORSE", "keys are lost"]),
+        ("appendonly=no nfs-stall for=2m", ["no longer survives", "Also WORSE", "keys are lost"]),
         ("require-full-coverage=no freeze-master", ["better shards down at once 3 of 3 1 of 3"]),
         ("require-full-coverage=no lose-worker", ["shards down at once 3 of 3 3 of 3"]),
         ("reboot node2", ["reboot-worker node=node2 stops writes"]),
