@@ -1,4 +1,5 @@
 import Availability
+import ClusterModel
 import Dataset
 import DiscreteEvent
 import Results
@@ -25,7 +26,8 @@ struct AvailabilityText {
         let opening =
             switch state.verdict(of: .loseWorker) {
             case .survives where resyncFailure != nil:
-                "A server that restarts stays out of sync today (\(resyncFailure?.phrase ?? "")), and"
+                "A server that restarts stays out of sync today "
+                    + "(\(resyncFailure.map { Outcome.Obstacle($0).rawValue } ?? "")), and"
             case .survives: "It survives the loss of any \(workerNoun) today, \(isExposed ? "but" : "and")"
             case .fails where state.knowsPlacement:
                 "The loss of a \(workerNoun) is fatal today, \(isExposed ? "and" : "but")"
