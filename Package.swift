@@ -19,7 +19,7 @@ let layers: [String: [String]] = [
     "Simulation": ["ClusterModel", "Clients", "Experiments", "RolloutSimulation"],
     "Analysis": [
         "Assessment", "Availability", "Studies", "Planning", "Findings", "Capacity", "Dataset", "Design", "Replay",
-        "Alternatives", "FieldChanges",
+        "Alternatives", "FieldChanges", "Sizing",
     ],
     "Output": [
         "Results", "Requests", "SceneCapture", "PatchFolders", "DesignFolders", "SafeChanges", "Answers", "Reports",
@@ -304,7 +304,17 @@ let package = Package(
         // The search for a new cluster that meets a goal, and its files.
         module(
             "Design",
-            ["Capacity", "Manifests", "Planning", "RedisCluster", "Rollouts", "Survival", "SystemModel", "Wording"]),
+            [
+                "Capacity", "Manifests", "Planning", "RedisCluster", "Rollouts", "Sizing", "Survival", "SystemModel",
+                "Wording",
+            ]),
+        // The search for the smallest safe order.
+        module(
+            "Sizing",
+            [
+                "Alternatives", "Assessment", "Capacity", "ClusterModel", "RedisCluster", "Runbook", "Statistics",
+                "Survival", "SystemModel",
+            ]),
         // Bytes in, values out: RESP2 and RESP3. No I/O.
         optimised("RESP"),
         // One connection to one server: sockets by Dispatch, TLS, AUTH, timeouts.
@@ -403,7 +413,8 @@ let package = Package(
                 "Indirection", "InputFields", "JSON", "Kubernetes", "Manifests", "ModelFile", "ModelSources",
                 "OperatingSystem", "Parallelism", "PatchFolders", "Patching", "Planning", "Quantities", "Randomness",
                 "Recording", "RedisCluster", "Replay", "Requests", "Results", "RolloutSimulation", "Rollouts",
-                "Runbook", "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Settings", "Statistics", "Studies",
+                "Runbook", "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Settings", "Sizing", "Statistics",
+                "Studies",
                 "Survival", "SystemModel", "Wording",
             ]),
         // Renders results as pages, terminal text and data. It imports no simulation module.

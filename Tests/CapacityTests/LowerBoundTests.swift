@@ -34,11 +34,11 @@ struct LowerBoundTests {
     func memoryThatIsNotKeys(field: String) throws {
         let cluster = try TroubledCluster(readings: Self.full(of: field))
         let limit = try #require(try cluster.violation())
-        #expect(limit.name == "memory.maxmemory" && limit.subject.contains(field))
+        #expect(limit.name == .maxMemory && limit.subject.contains(field))
         #expect(limit.subject.contains(TroubledCluster.address(1)))
-        #expect(try cluster.violation(Self.moreShards, "maxmemory=450mb")?.name == "memory.maxmemory")
+        #expect(try cluster.violation(Self.moreShards, "maxmemory=450mb")?.name == .maxMemory)
         #expect(try cluster.violation("maxmemory=600mb", "maxmemory-policy=allkeys-lru") == nil)
-        #expect(try cluster.violation("maxmemory-policy=allkeys-lru")?.name == "memory.overhead")
+        #expect(try cluster.violation("maxmemory-policy=allkeys-lru")?.name == .memoryOverhead)
         #expect(try cluster.violation("maxmemory=1gb") == nil)
     }
 
@@ -68,7 +68,7 @@ struct LowerBoundTests {
     @Test("With other threads, only the time in commands proves that the main thread is full")
     func otherThreads() throws {
         let publishing = ["used_cpu_user": "65", "cmdstat_publish": "calls=900,usec=9600000"]
-        #expect(try TroubledCluster(readings: [:], publishing).violation()?.name == LimitUse.threadName)
+        #expect(try TroubledCluster(readings: [:], publishing).violation()?.name == .thread)
         let unclear = try TroubledCluster(readings: [:], ["used_cpu_user": "65"])
         #expect(try unclear.capacity().demand.openGaps == [.replies] && unclear.violation() == nil)
     }
@@ -89,7 +89,7 @@ struct LowerBoundTests {
     @Test func residentMemory() throws {
         let cluster = try TroubledCluster(readings: ["used_memory_rss": "4200000000"])
         #expect(try cluster.violation()?.subject.contains("used_memory_rss") == true)
-        #expect(try cluster.violation("maxmemory=2gb")?.name == "memory.worker")
+        #expect(try cluster.violation("maxmemory=2gb")?.name == .workerMemory)
         let model = try cluster.capacity()
         #expect(model.uses(model.demand).map { $0.steady > 4.1e9 } == [false, true, false])
     }
@@ -98,8 +98,8 @@ struct LowerBoundTests {
         let byGauge = try TroubledCluster(readings: ["connected_clients": "996", "maxclients": "1000"])
         let byCounter = try TroubledCluster(readings: [:], ["rejected_connections": "4"])
         for cluster in [byGauge, byCounter] {
-            #expect(try cluster.violation()?.name == LimitUse.clientsName)
-            #expect(try cluster.violation(Self.moreShards)?.name == LimitUse.clientsName)
+            #expect(try cluster.violation()?.name == .clients)
+            #expect(try cluster.violation(Self.moreShards)?.name == .clients)
             #expect(
                 try cluster.violation("maxclients=20000") == nil && cluster.violation("demand.connections=50") == nil)
         }
@@ -107,7 +107,7 @@ struct LowerBoundTests {
             "db0:keys=9,expires=0\n# INFO of \(TroubledCluster.address(2))\nERR max number of clients reached\n")
         #expect(try refused.violation()?.subject.contains(TroubledCluster.address(2)) == true)
         let typed = try TroubledCluster("")
-        #expect(try typed.violation("demand.keys=1k", "demand.connections=9997")?.name == LimitUse.clientsName)
+        #expect(try typed.violation("demand.keys=1k", "demand.connections=9997")?.name == .clients)
         #expect(try typed.violation("demand.keys=1k", "demand.connections=9996") == nil)
     }
 
@@ -117,7 +117,7 @@ struct LowerBoundTests {
         let cluster = try TroubledCluster(readings: [:], busy)
         for model in [try cluster.capacity(), try cluster.capacity(Self.moreShards)] {
             #expect(model.uses(model.demand).contains { $0.mainThread.leastCores > 0.95 * cores })
-            let limit = try #require(model.limits(model.demand).first { $0.name == LimitUse.threadName })
+            let limit = try #require(model.limits(model.demand).first { $0.name == .thread })
             #expect(limit.isViolated == (cores > 0.95) && limit.subject.contains("PUBLISH"))
         }
     }
@@ -129,7 +129,7 @@ struct LowerBoundTests {
             "used_cpu_user": "9900",
         ]
         let busy = try TroubledCluster(readings: history.merging(["instantaneous_ops_per_sec": "90000"]) { $1 })
-        #expect(try busy.violation()?.name == LimitUse.threadName && busy.violation(Self.moreShards) == nil)
+        #expect(try busy.violation()?.name == .thread && busy.violation(Self.moreShards) == nil)
         #expect(try TroubledCluster(readings: history).violation() == nil)
         let sudden = try TroubledCluster(readings: ["instantaneous_ops_per_sec": "200000"])
         #expect(try sudden.violation() == nil && sudden.capacity().demand.openGaps == [.replies])
@@ -147,7 +147,7 @@ struct LowerBoundTests {
         #expect(try imported.violation("demand.observed=none") == nil)
         let small = "apiVersion: rehearse/v1\nkind: Demand\nmetadata: {name: x}\nspec: {keys: 1k}\n"
         try troubled.files.write(small, to: "demand.yaml")
-        #expect(try troubled.violation()?.name == "memory.maxmemory")
+        #expect(try troubled.violation()?.name == .maxMemory)
     }
 
     @Test("A latency target from --set replaces that of the file")

@@ -34,7 +34,7 @@ struct PlanTests {
         demand.writes.value = 0
     }
 
-    static func limit(_ name: String, _ model: CapacityModel) throws -> LimitUse {
+    static func limit(_ name: LimitUse.Name, _ model: CapacityModel) throws -> LimitUse {
         try #require(model.limits(model.demand).first { $0.name == name })
     }
 
@@ -116,11 +116,11 @@ struct PlanTests {
         let largest = max(64.0 * 1_048_576, 2 * files.snapshot)
         #expect(files.largestAppendOnly == largest)
         #expect(files.rewritePeak >= largest + 2 * files.snapshot)
-        let limit = try Self.limit("storage.volume", model)
+        let limit = try Self.limit(.volume, model)
         #expect(limit.capacity == 200_000_000)
         #expect(limit.kind == .agreed)
         let never = try Self.model(set: ["auto-aof-rewrite-percentage=0"])
-        #expect(try Self.limit("storage.volume", never).use == .infinity)
+        #expect(try Self.limit(.volume, never).use == .infinity)
         let without = try Self.model(set: ["appendonly=no", "save="])
         #expect(without.uses(without.demand)[0].files.growth == 0)
     }
@@ -128,16 +128,16 @@ struct PlanTests {
     @Test("Limits in redis.conf and in the manifest are compared with the right amounts")
     func directives() throws {
         let model = try Self.model(set: ["maxmemory=50mb"])
-        let limit = try Self.limit("memory.maxmemory", model)
+        let limit = try Self.limit(.maxMemory, model)
         #expect(limit.capacity == 52_428_800)
         #expect(limit.use == model.uses(model.demand).map(\.memory.used).max())
         #expect(limit.consequence.contains("OOM"))
-        let request = try Self.limit("memory.request", model)
+        let request = try Self.limit(.memoryRequest, model)
         #expect(request.capacity == 104_857_600)
         #expect(request.use > limit.use)
-        #expect(!model.limits(model.demand).contains { $0.name == "memory.limit" })
+        #expect(!model.limits(model.demand).contains { $0.name == .memoryLimit })
         let small = try Self.model(set: ["client-output-buffer-limit=replica 1mb 0 0"])
-        #expect(try Self.limit("resync.buffer", small).capacity == 1_048_576)
+        #expect(try Self.limit(.resyncBuffer, small).capacity == 1_048_576)
     }
 
     @Test("A value that redis-server would reject is an error with its location")
@@ -192,7 +192,7 @@ struct PlanTests {
         let plan = CapacityPlan(model, seed: 1, runCount: 2)
         #expect(plan.isEnough == false)
         let limit = try #require(plan.limits.first { $0.limit.kind == .hard })
-        #expect(limit.limit.name == "memory.maxmemory" && limit.isExceeded && limit.months == 0)
+        #expect(limit.limit.name == .maxMemory && limit.isExceeded && limit.months == 0)
     }
 
     @Test("Commits are counted under every policy, and those of snapshots without an AOF")
@@ -232,7 +232,7 @@ struct PlanTests {
         let model = CapacityModel(
             system, directives: try loaded.sizingDirectives(), volumeBytes: nil, demand: demand)
         let limits = LimitForecast.all(of: model)
-        #expect(limits.contains { $0.limit.name == "network.workerLost" })
+        #expect(limits.contains { $0.limit.name == .networkAfterLoss })
         #expect(model.workers(model.uses(demand)).allSatisfy { $0.situations.count == 40 })
     }
 
@@ -326,9 +326,9 @@ struct PlanTests {
         let plans = [one, other].map { CapacityPlan($0, seed: 3, runCount: 2) }
         #expect(plans[0].limits.map(\.factor) == plans[1].limits.map(\.factor))
         #expect(plans[0].fits.isEmpty)
-        #expect(plans[0].limits.contains { $0.limit.name == "storage.commits" })
+        #expect(plans[0].limits.contains { $0.limit.name == .storageCommits })
         let local = CapacityPlan(try Self.model("six-processes") { Self.quiet(&$0) }, seed: 1, runCount: 2)
-        #expect(!local.limits.contains { $0.limit.name.hasPrefix("storage.") })
+        #expect(!local.limits.contains { $0.limit.name.rawValue.hasPrefix("storage.") })
     }
 
     @Test("Hosts with unknown resources are not assumed to be large enough")
@@ -350,8 +350,8 @@ struct PlanTests {
         let ample = HostResources(memoryBytes: 64e9, cores: 16, diskBytes: 1e12)
         #expect(try plan(ample).isEnough == true)
         for (small, name) in [
-            (HostResources(memoryBytes: 1e6, cores: 16, diskBytes: 1e12), "memory.worker"),
-            (HostResources(memoryBytes: 64e9, cores: 16, diskBytes: 1e6), "storage.disk"),
+            (HostResources(memoryBytes: 1e6, cores: 16, diskBytes: 1e12), LimitUse.Name.workerMemory),
+            (HostResources(memoryBytes: 64e9, cores: 16, diskBytes: 1e6), .disk),
         ] {
             let plan = try plan(small)
             #expect(plan.isEnough == false && plan.limits.contains { $0.limit.name == name && $0.isExceeded })

@@ -12,9 +12,9 @@ import Testing
 
 @Suite("The table of sizes", .slow)
 struct SizingTests {
-    private func table(_ model: CapacityModel, months: Double) -> Sizing {
+    private func table(_ model: CapacityModel, months: Double) -> SizeTable {
         let limits = LimitForecast.all(of: model).sorted { $0.months ?? .infinity < $1.months ?? .infinity }
-        return Sizing(model, limits: limits, months: months)
+        return SizeTable(model, limits: limits, months: months)
     }
 
     /// The model with other sizes. A resource without one stays as it is.

@@ -48,7 +48,7 @@ struct CapacityCommandTests {
         let page = try Tool.run(Self.command + ["-o", "markdown"])
         #expect(page.status == 0)
         #expect(page.output.hasPrefix("## redis-app: capacity\n"))
-        #expect(page.output.contains("\n| resource | today | needed |"))
+        #expect(page.output.contains("\n| size | today |"))
         #expect(page.output.contains("\n| --- | ---: |"))
     }
 
@@ -124,7 +124,7 @@ struct CapacityCommandTests {
         let scratch = try Scratch()
         let folder = scratch.url.appending(path: "fix").path
         let workload = ["--set", "demand.keys=20M", "--set", "demand.writes=60k", "--set", "demand.reads=0"]
-        let screen = try Tool.run(Self.command + workload + ["--patch", folder])
+        let screen = try Tool.run(Self.command + workload + ["--patch", folder, "-o", "wide"])
         let patched = try Tool.run(Self.command + [folder, "-o", "json"] + workload).object()
         let sizes = try #require(patched["sizes"] as? [[String: Any]])
         let plan = try String(contentsOfFile: folder + "/rehearse.plan", encoding: .utf8)
@@ -188,7 +188,7 @@ struct CapacityCommandTests {
         func size(_ host: String) throws -> Tool.Result {
             let head = "apiVersion: rehearse/v1\nkind: Environment\nmetadata: {name: x}\n"
             try scratch.write("environment.yaml", head + "spec: {hosts: [{name: a\(host)}]}\n")
-            return try Tool.run("capacity", scratch.url.path, "--replications", "2")
+            return try Tool.run("capacity", scratch.url.path, "--replications", "2", "-o", "wide")
         }
         let silent = try size("")
         #expect(silent.status == 3, "\(silent.errors)")

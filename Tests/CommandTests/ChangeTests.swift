@@ -207,7 +207,7 @@ struct ChangeTests {
 
     @Test("capacity sets more memory beside another shard")
     func cures() throws {
-        let demand = "--set demand.keys=5M --set demand.growth=10%/month --runs 2"
+        let demand = "--set demand.keys=5M --set demand.growth=10%/month --runs 2 -o wide"
         let result = try Cluster(Self.cache, edit: [:]).run("capacity dump.yaml nodes.txt \(demand)")
         #expect(result.output.contains("--set shards=") && result.output.contains("--set maxmemory="), "\(result)")
     }

@@ -78,7 +78,7 @@ struct DesignCommandTests {
             ("--goal lose-zon", "did you mean \"lose-zone\""), ("--goal drain --set demand.keys=0", "no workload"),
             ("--goal drain --set requirepass=hunter2", "the design sets requirepass itself"),
             ("--goal drain --set cluster.workers=4 --set cluster.zones=3 --set cluster.masters=3", "no layout"),
-            ("--goal drain --release 'a b'", "--release"), ("", "Missing expected argument"),
+            ("--goal drain --release 'a b'", "--release"), ("--fail-on full", "Missing expected argument"),
         ])
     func refusal(options: String, message: String) throws {
         let run = try Tool.shell("\(Self.capacity) \(options)")

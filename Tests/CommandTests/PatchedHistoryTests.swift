@@ -12,7 +12,7 @@ struct PatchedHistoryTests {
         let patches: [[String]] = [[], [scratch.url.path]]
         let forecasts: [Substring] = try patches.map { (patch: [String]) throws -> Substring in
             let result = try Tool.run(
-                ["capacity", "models/growing-shop"] + patch + ["--in", "12months", "--runs", "2"],
+                ["capacity", "models/growing-shop"] + patch + ["--in", "12months", "--runs", "2", "-o", "wide"],
                 environment: ["SOURCE_DATE_EPOCH": "1798675200"])
             let forecast: Substring? = result.output.firstMatch(of: /By then: [\d,]+ keys/)?.output
             return try #require(forecast, "\(result.errors)")

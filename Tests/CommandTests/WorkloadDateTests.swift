@@ -42,10 +42,11 @@ struct WorkloadDateTests {
 
     @Test("Capacity names the events that fail or are slow today, and advises no limit below the request")
     func reference() throws {
-        let result = try Tool.run("capacity", Tool.twoNodes, "--runs", "2", "-o", "markdown")
-        #expect(result.output.contains(/Does not survive [^.]*lose-worker/))
-        #expect(result.output.contains(/The downtime of [^.]*rolling-restart/))
-        #expect(!result.output.contains(/Survives [^.]*rolling-restart/))
-        #expect(result.output.contains("| memory limit | - | 100Mi |"), "\(result.output)")
+        let result = try Tool.run("capacity", Tool.twoNodes, "--runs", "2", "-o", "wide")
+        let text: String = result.output.replacing(/\s+/, with: " ")
+        #expect(text.contains(/Does not survive [^.]*lose-worker/))
+        #expect(text.contains(/The downtime of [^.]*rolling-restart/))
+        #expect(!text.contains(/Survives [^.]*rolling-restart/))
+        #expect(text.contains("memory limit - 100Mi"), "\(result.output)")
     }
 }

@@ -114,7 +114,7 @@ struct DesignSearchTests {
     func thread() {
         let menu = menu(writes: 400_000)
         #expect(menu.designs.allSatisfy { $0.layout.shards > 3 && $0.sizes.cores <= 0.7 } && !menu.designs.isEmpty)
-        #expect(menu.tooSmall.first?.reason.contains("thread") == true)
+        #expect(menu.tooSmall.first?.reason.contains("latency") == true)
     }
 }
 

@@ -14,6 +14,12 @@ struct DrawnCluster: CustomStringConvertible {
     var request: String?
     var cpuLimit: String?
     var isApart = false
+    /// The topology key of a required spread constraint.
+    var spread: String?
+    /// Any worker can mount the volumes.
+    var isOnNFS: Bool = false
+    var seed: Int = 1
+    var simulatesEvents: Bool = false
     /// The last slots of the first two masters. It applies only on hosts.
     var slotEnds = (5460, 10_922)
     var settings: [String] = []
@@ -25,15 +31,21 @@ struct DrawnCluster: CustomStringConvertible {
 
     /// The result of `capacity --fail-on full`, with further words for `--set`.
     func answer(adding words: [String] = []) throws -> CapacityResult {
+        try withInput(adding: words) { input in
+            var request = CapacityRequest(StudyOptions(input, runs: 2, seed: seed))
+            request.months = months
+            request.isGate = true
+            request.simulatesEvents = simulatesEvents
+            return try request.answer().answer.result
+        }
+    }
+
+    func withInput<Value>(adding words: [String] = [], _ body: (ClusterInput) throws -> Value) throws -> Value {
         let folder = try ScratchModel()
         let files = isOnHosts ? hostFiles : ["cluster.yaml": manifests]
         for (name, text) in files { try folder.write(text, to: name) }
         let input = try ClusterInput([folder.path], overrides: ["engine=redis:7.2"] + settings + words)
-        var request = CapacityRequest(StudyOptions(input, runs: 2))
-        request.months = months
-        request.isGate = true
-        request.simulatesEvents = false
-        return try withExtendedLifetime(folder) { try request.answer().answer.result }
+        return try withExtendedLifetime(folder) { try body(input) }
     }
 
     private var hostFiles: [String: String] {
@@ -72,6 +84,10 @@ struct DrawnCluster: CustomStringConvertible {
         }
         let term = "{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: redis}}}"
         let affinity = isApart ? "{podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [\(term)]}}" : "{}"
+        let constraint: String? = spread.map {
+            "{maxSkew: 1, topologyKey: \($0), whenUnsatisfiable: DoNotSchedule, "
+                + "labelSelector: {matchLabels: {app: redis}}}"
+        }
         let set = """
             kind: StatefulSet
             metadata: {name: redis}
@@ -83,6 +99,7 @@ struct DrawnCluster: CustomStringConvertible {
                 metadata: {labels: {app: redis}}
                 spec:
                   affinity: \(affinity)
+                  topologySpreadConstraints: [\(constraint ?? "")]
                   containers:
                   - name: redis
                     image: redis:7.2
@@ -98,7 +115,7 @@ struct DrawnCluster: CustomStringConvertible {
         let storage = """
             kind: StorageClass
             metadata: {name: disks}
-            provisioner: ebs.csi.aws.com
+            provisioner: \(isOnNFS ? "nfs.csi.k8s.io" : "ebs.csi.aws.com")
             volumeBindingMode: WaitForFirstConsumer
             """
         return (nodes + [storage, set]).joined(separator: "\n---\n") + "\n"

@@ -19,7 +19,8 @@ struct SettingListTests {
 
     @Test func itHasExactlyTheKeysThatTheReadersAccept() throws {
         let model = try ScratchModel(copyOf: "six-processes")
-        let paths = SettingGroup.keys.filter { !Override.keys.contains($0) && $0 != "demand.growth" }
+        let onlyOptions: [String] = ["demand.growth", "demand.valueSize"]
+        let paths = SettingGroup.keys.filter { !Override.keys.contains($0) && !onlyOptions.contains($0) }
             .map { $0.split(separator: ".") }
         for section in Set(paths.map { Array($0.dropLast().prefix(2)) }) {
             let prefix = section.joined(separator: ".") + "."

@@ -85,7 +85,7 @@ struct EvidencePropertyTests {
         var report = OverviewReport(
             loaded: loaded,
             envelope: ResultEnvelope("overview", arguments: [], loaded: loaded, scenario: nil, settings: []),
-            limits: [], study: OverviewStudy(assessment))
+            capacity: nil, study: OverviewStudy(assessment))
         try report.study.simulate([.loseWorker])
         let (overview, rule) = (report.overview, state.verdict(of: .loseWorker))
         let expected = VerdictValue(rule).verdict

@@ -6,7 +6,7 @@ package import ModelSources
 import RedisCluster
 package import SavedText
 import Settings
-import SystemModel
+package import SystemModel
 
 /// Translates `--set` options that `ModelReader` does not accept, and then reads the model.
 ///
@@ -134,24 +134,33 @@ package enum AlternativeReader {
     }
 
     /// The options for a cluster that does not exist yet, with keys in place of words.
-    package static func keys(for overrides: [String]) throws(ModelError) -> [String] {
-        try overrides.map { text throws(ModelError) in
-            guard let option = Option(text) else { return text }
-            guard case .word(let word) = option.name else { return "\(option.name.text)=\(option.value)" }
-            guard let key = word.key else {
+    ///
+    /// - Parameter sample: a cluster with the engine and the kind of keys by which `data` is converted.
+    package static func keys(for overrides: [String], like sample: SystemModel? = nil) throws(ModelError) -> [String] {
+        try overrides.map { text throws(ModelError) -> [String] in
+            guard let option = Option(text) else { return [text] }
+            guard case .word(let word) = option.name else { return ["\(option.name.text)=\(option.value)"] }
+            guard let key = word.key ?? ["data", "traffic"].first(where: { $0 == word.name }) else {
                 throw SettingError(
                     "\(word.name) changes an existing cluster, and a new one is designed from its workload",
-                    correction: ["demand.keys=40M", "demand.writes=20k"]
+                    correction: ["data=50GB", "traffic=200k"]
                 ).located(at: text)
             }
-            guard case .amount(let unit, let range, _, _) = word.values else { return "\(key)=\(option.value)" }
+            guard case .amount(let unit, let range, _, _) = word.values else { return ["\(key)=\(option.value)"] }
             do throws(SettingError) {
                 let amount = try word.amount(option.value, unit, in: range, today: nil)
-                return "\(key)=\(Int(amount / (word.bareUnit ?? 1)))"
+                switch key {
+                case "data":
+                    return ["demand.keys=\(AmountUnit.count.text(max(1, amount / (sample?.bytesPerKey ?? 200))))"]
+                case "traffic":
+                    let writes: Double = amount * InputDraft.usualWriteFraction
+                    return ["demand.reads=\(unit.text(amount - writes))", "demand.writes=\(unit.text(writes))"]
+                default: return ["\(key)=\(Int(amount / (word.bareUnit ?? 1)))"]
+                }
             } catch {
                 throw error.located(at: text)
             }
-        }
+        }.flatMap(\.self)
     }
 
     private static func key(of option: String) -> String { String(option.prefix { $0 != "=" }) }

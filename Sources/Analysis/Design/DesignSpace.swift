@@ -1,4 +1,5 @@
 import Capacity
+package import Sizing
 package import SystemModel
 import Wording
 
@@ -31,27 +32,52 @@ package struct DesignSpace {
     package static let maxShards = 100
 
     /// - Parameter sample: a cluster with the engine and the configuration to size for. Its shape does not matter.
-    package init(like sample: SystemModel, directives: SizingDirectives, demand: Demand, fixed: Fixed) {
+    package init(
+        like sample: SystemModel, directives: SizingDirectives, demand: Demand, fixed: Fixed,
+        latency: LatencyCheck = LatencyCheck(seed: 1)
+    ) {
         self.demand = demand
         nodeTimeouts = fixed.nodeTimeout.map { [Int64($0)] } ?? Self.defaultTimeouts
-        func sizes(_ shards: Int, _ replicas: Int) -> ServerSizes {
+        func sketch(_ shards: Int, _ replicas: Int, podsPerWorker: Int = 1) -> CapacityModel {
+            // The pods of a worker share its link when they resync.
+            var shared: Demand = demand
+            shared.hardware.workerBandwidth /= Double(podsPerWorker)
             let shape = ClusterShape(masters: shards, replicasPerMaster: replicas)
-            let capacity = CapacityModel(sketchOf: sample, shape: shape, directives: directives, demand: demand)
-            return ServerSizes(capacity, for: demand)
+            return CapacityModel(sketchOf: sample, shape: shape, directives: directives, demand: shared)
         }
-        let replicaCounts = fixed.replicas.map { [$0] } ?? [0, 1, 2]
-        for shards in shardCounts(fixed.shards, sizes: { sizes($0, fixed.replicas ?? 1) }) {
-            for replicas in replicaCounts { add(shards: shards, replicas: replicas, sizes(shards, replicas), fixed) }
+        for shards in shardCounts(fixed.shards, latency, sketch: { sketch($0, fixed.replicas ?? 1) }) {
+            for replicas in fixed.replicas.map({ [$0] }) ?? [0, 1, 2] {
+                add(shards: shards, replicas: replicas, fixed) {
+                    ServerSizes(sketch(shards, replicas, podsPerWorker: $0), for: demand).orderable
+                }
+            }
         }
         designs.sort { $0.cost.lexicographicallyPrecedes($1.cost) }
     }
 
     /// The fewest shards that hold the workload and the next two, because some counts can't keep a quorum.
-    private mutating func shardCounts(_ fixed: Int?, sizes: (Int) -> ServerSizes) -> [Int] {
+    private mutating func shardCounts(_ fixed: Int?, _ latency: LatencyCheck, sketch: (Int) -> CapacityModel) -> [Int] {
         let range = fixed.map { $0...$0 } ?? 3...Self.maxShards
-        let fewestThatFit = range.first { excess(of: sizes($0)) == nil }
+        var maxRequests: Double = .infinity
+        var reason: String?
+        let fewestThatFit = range.first { shards in
+            let model: CapacityModel = sketch(shards)
+            if let excess = excess(of: ServerSizes(model, for: demand)) {
+                reason = excess
+                return false
+            }
+            if model.busiestRequests(demand.withHeadroom) <= maxRequests {
+                guard let bound = latency.exceededBound(of: model) else { return true }
+                maxRequests = bound
+            }
+            let target: Demand.Expectations = demand.expectations
+            reason =
+                "the \(target.quantileName) latency would not stay below \(Phrase.duration(target.latency * 1e9)) "
+                + "(demand.expect.latency.\(target.quantileName)) with the margin"
+            return false
+        }
         let mostThatFail = fewestThatFit.map { $0 - 1 } ?? range.upperBound
-        if range.contains(mostThatFail), let reason = excess(of: sizes(mostThatFail)) {
+        if range.contains(mostThatFail), let reason {
             let orFewer = mostThatFail > range.lowerBound ? " or fewer" : ""
             tooSmall.append(Rejection("\(mostThatFail) shards\(orFewer)", reason))
         }
@@ -71,7 +97,9 @@ package struct DesignSpace {
         }
     }
 
-    private mutating func add(shards: Int, replicas: Int, _ sizes: ServerSizes, _ fixed: Fixed) {
+    /// - Parameter sized: the sizes of a server, given the number of pods on its worker.
+    private mutating func add(shards: Int, replicas: Int, _ fixed: Fixed, sized: (Int) -> ServerSizes) {
+        let sizes: ServerSizes = sized(1)
         let servers = shards * (replicas + 1)
         guard excess(of: sizes) == nil else { return }
         for zones in fixed.zones.map({ [$0] }) ?? [1, 3] where zones <= servers {
@@ -82,7 +110,7 @@ package struct DesignSpace {
             let workerCounts = fixed.workers == nil ? usual : even.filter { $0 == fixed.workers }
             for workers in workerCounts {
                 let layout = ClusterLayout(shards: shards, replicas: replicas, workers: workers, zones: zones)
-                designs.append(ClusterDesign(layout, sizes: sizes, nodeTimeout: nodeTimeouts[0]))
+                designs.append(ClusterDesign(layout, sizes: sized(layout.podsPerWorker), nodeTimeout: nodeTimeouts[0]))
             }
         }
     }

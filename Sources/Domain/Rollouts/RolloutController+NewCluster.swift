@@ -15,6 +15,11 @@ extension RolloutController {
             ?? .stop("the label \(text) must be on \(summary), and on no other")
     }
 
+    func awaitWorkers(count: Int, text: String) -> RolloutDecision? {
+        let ready: Int = cluster.workers.count { $0.isReady && !$0.isCordoned }
+        return ready >= count ? nil : .stop("only \(ready) of \(count) nodes are Ready and not cordoned: \(text)")
+    }
+
     func createCluster(replicas: Int) -> RolloutDecision? {
         if let decision = awaitAnswers() { return decision }
         if members.contains(where: { $0.status?.ownsSlots == true }) { return nil }

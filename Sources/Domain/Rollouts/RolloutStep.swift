@@ -32,6 +32,8 @@ package enum RolloutStep: Sendable, Hashable, Codable {
     case manual(text: String, details: [String])
     /// A manual step, unless these workers are Ready already.
     case addWorkers(names: [String], text: String)
+    /// Stops the plan until this many nodes are Ready and not cordoned, whatever their names are.
+    case awaitWorkers(count: Int, text: String)
 
     // Roles
     case promote(server: String)
@@ -170,7 +172,7 @@ extension RolloutStep {
     /// Whether the step needs the Kubernetes nodes in the observation of the cluster.
     package var readsWorkers: Bool {
         switch self {
-        case .cordon, .uncordon, .move, .addWorkers, .requireWorkers, .assignRoles, .restoreCordons: true
+        case .cordon, .uncordon, .move, .addWorkers, .awaitWorkers, .requireWorkers, .assignRoles, .restoreCordons: true
         case .secureLayout(let coversZones, _): coversZones
         default: false
         }

@@ -65,7 +65,7 @@ extension RolloutPlan {
         let scalesWorkload = steps.contains { if case .scale = $0 { true } else { false } }
         let effects = steps.compactMap { step -> String? in
             switch step {
-            case .manual, .addWorkers: "Manual steps, such as new workers, are yours to undo."
+            case .manual, .addWorkers, .awaitWorkers: "Manual steps, such as new workers, are yours to undo."
             case .move, .replacePods, .awaitRollout: "Pods may stay on other workers than before."
             case .expandClaims: "Expanded volumes keep their size."
             case .resize: "A pod that was resized in place keeps its memory until it is replaced."

@@ -29,12 +29,34 @@ package struct DesignSettings {
         ]
     }
 
+    /// The reads and the writes are assumed parts of the word `traffic`.
+    package let splitsTraffic: Bool
+
+    /// The word `data` depends on the engine and on the size of a value, so the options are read twice.
     package init(_ request: GoalRequest) throws {
+        let draft = try Self(request, like: nil)
+        var sample = SystemModel(
+            name: draft.name, engine: draft.engine, conf: draft.engine.defaults,
+            shape: ClusterShape(masters: 3, replicasPerMaster: 0),
+            deployment: .processes(ProcessDeployment(hosts: ["host"], placement: [0, 0, 0], storage: .local)),
+            environment: Environment())
+        sample.workload = Workload(
+            demand: draft.inputs.demand, directives: SizingDirectives(), volumeBytes: nil, isSizeKnown: true,
+            derived: [])
+        let overrides: [String] = request.input.overrides
+        let isSame: Bool =
+            try AlternativeReader.keys(for: overrides) == AlternativeReader.keys(for: overrides, like: sample)
+        self = isSame ? draft : try Self(request, like: sample)
+    }
+
+    private init(_ request: GoalRequest, like sample: SystemModel?) throws {
         name = try Self.validatedDNSLabel(request.release ?? "redis", option: "--release")
         namespace = try Self.validatedDNSLabel(request.namespace ?? "redis", option: "--namespace")
         var fixed = DesignSpace.Fixed()
         var otherOverrides = [String]()
-        for text in try AlternativeReader.keys(for: request.input.overrides) {
+        let keys: [String] = try AlternativeReader.keys(for: request.input.overrides, like: sample)
+        splitsTraffic = keys.count > request.input.overrides.count
+        for text in keys {
             guard let choice = Self.choices.first(where: { text.hasPrefix("\($0.key)=") }) else {
                 otherOverrides.append(text)
                 continue
@@ -58,7 +80,7 @@ package struct DesignSettings {
             throw ModelError([
                 Diagnostic(
                     at: .start(of: "--goal"), "no workload", "a new cluster is sized for its keys and writes",
-                    instead: "add --set demand.keys=40M --set demand.writes=20k, or pass a file with --demand")
+                    instead: "add --set data=50GB --set traffic=200k, or pass a file with --demand")
             ])
         }
         let choiceKeys = Self.choices.map(\.key).joined(separator: ", ")

@@ -4,6 +4,8 @@ package import Planning
 /// `capacity --goal`: a design for a new cluster, or the smallest change of an existing one.
 package struct GoalRequest {
     package let text: String
+    /// The user has given no goal.
+    package let isDefault: Bool
     /// Its input has no paths for a new cluster.
     package let options: StudyOptions
     /// `--in`, as it was given.
@@ -20,8 +22,9 @@ package struct GoalRequest {
     package var release: String?
     package var namespace: String?
 
-    package init(_ text: String, _ options: StudyOptions) {
-        self.text = text
+    package init(_ text: String?, _ options: StudyOptions) {
+        self.text = text ?? "lose-worker"
+        isDefault = text == nil
         self.options = options
     }
 

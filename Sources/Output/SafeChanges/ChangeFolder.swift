@@ -26,10 +26,11 @@ package struct ChangeFolder {
     ///   - sides: the names of the old and the new input of `diff`.
     ///   - chart: the chart, if `sides` names values files; nil if they are manifests.
     ///   - shards: the number of shards that the user asks for.
+    ///   - preparation: steps before any other.
     /// - Throws: `NoSafeWay` or `Interrupted`.
     package init(
         _ study: MergeStudy, _ manifests: PlannedChange, chart: ChartSource?, sides: [String], shards: Int?,
-        _ options: StudyOptions
+        preparation: [RolloutStep] = [], _ options: StudyOptions
     ) throws {
         if let obstacle = study.fields.obstacleToPlan { throw NoSafeWay(obstacle) }
         let objects = chart == nil ? manifests.changedObjects.filter { Self.isNeeded($0.key, study) } : []
@@ -42,7 +43,8 @@ package struct ChangeFolder {
         }
         let pinned = manifests.editedConfigMaps.filter(study.today.uses).map(\.name)
         let safeChange = try SafeChange(
-            for: study, shards: shards, edits: manualSecretSteps, pinned: pinned, options.effort())
+            for: study, shards: shards, edits: manualSecretSteps, pinned: pinned, preparation: preparation,
+            options.effort())
         cost = safeChange.cost
         var change = ObjectChange()
         change.changesImages = study.changesImages

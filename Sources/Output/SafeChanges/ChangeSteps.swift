@@ -19,11 +19,13 @@ struct ChangeSteps {
     var pinned: [String] = []
     /// Some StatefulSet is deleted and created again.
     var recreates: Bool = false
+    /// Steps before any other, such as a wait for new workers.
+    var preparation: [RolloutStep] = []
 
     func plan(with builder: RolloutBuilder) -> RolloutPlan {
         let layoutSteps = [layout].compactMap(\.self)
         // `SafeChange` refuses a change that scales both down and up, so at most one of the two has steps.
-        var sections = scaleDownSections
+        var sections: [RolloutPlan.Section] = [.init("Prepare the cluster", preparation)] + scaleDownSections
         sections.append(.init("Apply the changed objects", objectSteps(builder.volumes)))
         sections += scaleUpSections(layoutSteps)
         sections.append(.init("Check the roles", layoutSteps))

@@ -47,7 +47,7 @@ struct DataFit {
             let killing = "gets servers OOM-killed (the memory limit is too low for \(data))"
             return .init(
                 id: .doesNotFit,
-                words: limit.name == "memory.limit" ? killing : "makes the masters refuse writes (\(sizes))")
+                words: limit.name == .memoryLimit ? killing : "makes the masters refuse writes (\(sizes))")
         }
         let evicted = 1 - after.stored(stored).keys.value / max(1, stored.keys.value)
         guard lowersMaxmemory, after.evicts, stored.keys.value >= 1, evicted > Self.negligibleEviction else {

@@ -72,13 +72,14 @@ package struct SafeChange {
     /// - Throws: `NoSafeWay` or `Interrupted`.
     init(
         for study: MergeStudy, shards requestedShards: Int?, edits: [RolloutStep] = [], pinned: [String] = [],
+        preparation: [RolloutStep] = [],
         _ effort: Effort
     )
         throws
     {
         var steps = ChangeSteps(
             change: study.change, shards: requestedShards ?? study.change.impliedShards, edits: edits, pinned: pinned,
-            recreates: !study.recreated.isEmpty)
+            recreates: !study.recreated.isEmpty, preparation: preparation)
         if let reason = Self.obstacle(to: study) ?? Self.obstacle(to: steps) { throw NoSafeWay(reason) }
         func simulated(surviving losses: [FaultKind], warnings: [String]) throws -> SafeChange {
             let secure = RolloutStep.secureLayout(coversZones: losses.contains(.loseZone), keepsShards: false)

@@ -43,7 +43,7 @@ extension MergeStudy {
             guard volumes.shrinks else { return nil }
             return "the input does not show whether the data fits on a smaller volume; add --set demand.keys=N"
         }
-        let isFull = model.limits(workload.demand, .storage).contains { $0.name == "storage.volume" && $0.isViolated }
+        let isFull = model.limits(workload.demand, .storage).contains { $0.name == .volume && $0.isViolated }
         return isFull
             ? "the servers' files don't fit on the new volumes; rehearse capacity shows the size they need" : nil
     }

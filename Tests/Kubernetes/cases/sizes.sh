@@ -13,8 +13,9 @@ needed() { answer ".sizes[] | select(.resource == \"$1\") | .needed"; }
 apply_patch 6
 
 expect_lasting_setting maxmemory "$(needed maxmemory)"
+limit=$(answer '.cures[0].set[] | select(startswith("memory=")) | ltrimstr("memory=")')
 check "the pods have the memory limit" statefulset_has \
-    ".spec.template.spec.containers[0].resources.limits.memory == \"$(($(needed memory.limit) >> 20))Mi\""
+    ".spec.template.spec.containers[0].resources.limits.memory == \"$limit\""
 check "only the replicas' buffer has changed" replies "$(first_replica)" \
     "slave $(needed replica-buffer) $(needed replica-buffer) 60 pubsub 9437184 0 0" CONFIG GET client-output-buffer-limit
 check "the workload fits now" "${size[@]}"

@@ -8,7 +8,7 @@ import Wording
 /// Translates the settings `traffic`, `data`, `nfs-latency` and `network-latency` into keys of `--set`.
 extension InputDraft {
     /// The fraction of requests that are taken to be writes if the input shows no traffic.
-    private static let usualWriteFraction: Double = 0.2
+    static let usualWriteFraction: Double = 0.2
 
     private var demand: Demand { today.model.workload?.demand.atNormalLoad ?? Demand() }
 
@@ -97,7 +97,7 @@ extension SystemModel {
     }
 
     /// The memory that one more key takes, with even shards and without `maxmemory`.
-    fileprivate var bytesPerKey: Double {
+    var bytesPerKey: Double {
         var demand = workload?.demand ?? Demand()
         // With few keys the fixed costs would dominate, so a million are assumed then.
         let keys = demand.wantedKeys > 1000 ? demand.wantedKeys : 1e6

@@ -19,7 +19,7 @@ package struct HistoryOutlook: Sendable {
     package private(set) var checks: [(metric: LoadHistory.Metric, check: ForecastCheck)] = []
     package let thread: ThreadCheck?
     /// By the name of the limit, for those that the expected forecast reaches in the future.
-    package private(set) var dates: [String: Dates] = [:]
+    package private(set) var dates: [LimitUse.Name: Dates] = [:]
     private var ranges: [LoadHistory.Metric: ForecastRange] = [:]
     private let demand: Demand
 

@@ -1,3 +1,5 @@
+import ClusterModel
+import RedisCluster
 package import Statistics
 package import SystemModel
 
@@ -13,6 +15,8 @@ package struct LoadStudy {
     package var maxRoundTrips = 1_000_000.0
     /// The fraction of the saturating load at which the search for the largest load begins; nil searches all loads.
     var expectedUtilization: Double?
+    /// The snapshots and rewrites at a multiple of the load; nil keeps those of `setup`.
+    private var children: ((Double) -> LoadSetup.Children?)?
     /// Checked before each run. A stopped study has no result.
     private let shouldStop: () -> Bool
 
@@ -25,6 +29,32 @@ package struct LoadStudy {
         self.expectations = expectations
         self.seed = seed
         self.runCount = max(1, runCount)
+    }
+
+    /// The study of a cluster under a workload. Higher loads keep its data, but rewrite the AOF more often.
+    package init?(
+        _ model: CapacityModel, at amounts: Demand, seed: UInt64, runCount: Int,
+        shouldStop: @escaping () -> Bool = { false }
+    ) {
+        guard let setup = model.loadSetup(amounts) else { return nil }
+        self.init(setup, expectations: amounts.expectations, seed: seed, runCount: runCount, shouldStop: shouldStop)
+        children = { factor in
+            var busier: Demand = amounts
+            busier.reads.value *= factor
+            busier.writes.value *= factor
+            return model.loadSetup(busier)?.children
+        }
+    }
+
+    /// The latency or the failures of one run, whichever is the larger fraction of its target.
+    package func use(at factor: Double) -> Double {
+        guard let saturatingFactor = setup.saturatingFactor else { return 0 }
+        guard factor < saturatingFactor else { return .infinity }
+        let outcome: LoadOutcome = outcome(factor: factor, runNumber: 0)
+        let failed: Double = failedShare(outcome)
+        return max(
+            outcome.latency.quantile(expectations.quantile) / 1e9 / expectations.latency,
+            failed > 0 ? failed / (1 - expectations.availability) : 0)
     }
 
     /// Latencies and freezes at one load. Times are ns.
@@ -89,21 +119,28 @@ package struct LoadStudy {
     /// The largest multiple of today's reads and writes that meets the expectations. Each run searches over loads with
     /// common random numbers, and the result is the mean of the runs with Student's interval. Nil without load.
     ///
-    /// - Parameter observe: gets each load that the first run tries, and its latency at the target's quantile in ns.
-    package func largestFactor(observe: (Double, Double) -> Void = { _, _ in }) -> Estimate? {
+    /// - Parameters:
+    ///   - distant: no more runs are made once the result is clearly above this multiple.
+    ///   - observe: gets each load that the first run tries, and its latency at the target's quantile in ns.
+    package func largestFactor(distant: Double = .infinity, observe: (Double, Double) -> Void = { _, _ in })
+        -> Estimate?
+    {
         guard let saturatingFactor = setup.saturatingFactor else { return nil }
         let loads = LoadScale(highest: saturatingFactor)
         // Runs differ little, so each search starts from the previous result.
         var lastPassingStep: Int? = expectedUtilization.map(LoadScale.step)
-        let factors: [Double]? = resultsOfRuns { runNumber in
+        var factors: [Double] = []
+        for runNumber in 0..<runCount {
+            if shouldStop() { return nil }
             lastPassingStep = loads.last(near: lastPassingStep) { factor in
                 let outcome = outcome(factor: factor, runNumber: runNumber)
                 if runNumber == 0 { observe(factor, outcome.latency.quantile(expectations.quantile)) }
                 return meetsExpectations(outcome)
             }
-            return lastPassingStep.map(loads.between) ?? 0
+            factors.append(lastPassingStep.map(loads.between) ?? 0)
+            if runNumber > 0, Summary(factors)?.meanEstimate().interval.low ?? 0 > distant { break }
         }
-        return factors.flatMap(Summary.init).map { clampingInterval($0.meanEstimate(), 0, .infinity) }
+        return Summary(factors).map { clampingInterval($0.meanEstimate(), 0, .infinity) }
     }
 
     /// The result of each run; nil if the study is stopped.
@@ -132,6 +169,8 @@ package struct LoadStudy {
             var simulation = LoadSimulation(setup, factor: factor, seconds: seconds, seed: seed, runNumber: runNumber)
             return simulation.run()
         }
+        var setup: LoadSetup = setup
+        if factor != 1, let children = children?(factor) { setup.children = children }
         var outcome = simulate(setup, seconds: seconds(factor))
         // A tenth of the requests that may be slow or fail is too little to decide anything.
         let negligible = (1 - max(expectations.quantile, expectations.availability)) / 10
@@ -143,12 +182,12 @@ package struct LoadStudy {
             outcome.latency.mix(
                 in: simulate(withChild, seconds: childSeconds).latency, fraction: setup.children.fraction)
         }
-        addPauses(to: &outcome, factor: factor)
+        addPauses(of: setup, to: &outcome, factor: factor)
         return outcome
     }
 
     /// The requests that arrive during a pause, or while its queue drains, wait for any time up to its length.
-    private func addPauses(to outcome: inout LoadOutcome, factor: Double) {
+    private func addPauses(of setup: LoadSetup, to outcome: inout LoadOutcome, factor: Double) {
         let pauses = setup.pauses(factor: factor).filter { $0.perSecond * $0.seconds > 0 }
         guard !pauses.isEmpty, let saturatingFactor = setup.saturatingFactor else { return }
         let pausedFraction = pauses.reduce(0) { $0 + $1.perSecond * $1.seconds }
@@ -172,7 +211,10 @@ package struct LoadStudy {
     private func seconds(_ factor: Double) -> Double {
         let requestsPerSecond = factor * (setup.servers[0].reads + setup.servers[0].writes)
         let roundTripsPerSecond = max(requestsPerSecond / setup.thread.pipelining, 1)
-        return min(max(400_000 / roundTripsPerSecond, 20), 120, maxRoundTrips / roundTripsPerSecond)
+        // Under `always`, all servers are simulated, and even a short run has many fsyncs.
+        let syncsEveryWrite: Bool = setup.storage.appendOnly && setup.storage.appendFsync == .always
+        let wanted: Double = syncsEveryWrite ? 400_000 / Double(setup.servers.count) : 400_000
+        return min(max(wanted / roundTripsPerSecond, 20), 120, maxRoundTrips / roundTripsPerSecond)
     }
 
     private func clampingInterval(_ estimate: Estimate, _ low: Double, _ high: Double) -> Estimate {

@@ -5,8 +5,7 @@ package import SystemModel
 
 /// Compares a workload (`amounts`) with every capacity limit that formulas can compute: those of each server, each
 /// worker, each worker after another is lost, and the storage. Each limit, such as `memory.limit`, is reported once,
-/// for the server or worker that is closest to it. Other code, such as `SizedResource` and `WorkloadModel`,
-/// selects limits by these names.
+/// for the server or worker that is closest to it.
 extension CapacityModel {
     package func limits(_ amounts: Demand) -> [LimitUse] { LimitGroup.allCases.flatMap { limits(amounts, $0) } }
 
@@ -45,13 +44,13 @@ extension CapacityModel {
             limits += fullest(
                 uses.map { use in
                     LimitUse(
-                        name: "memory.limit",
+                        name: .memoryLimit,
                         subject: "memory limit of "
                             + use.nameWithCause(isResident: true, or: " (\(use.largest.state.rawValue))"),
                         consequence: "the container is OOM-killed", kind: .hard, unit: .bytes,
                         use: use.largest.resident, capacity: limit, isFatal: use.memory.routinePeak > limit)
                 },
-                orMeasured: uses.flatMap { residentLimits($0, named: "memory.limit", of: "its limit", capacity: limit) }
+                orMeasured: uses.flatMap { residentLimits($0, named: .memoryLimit, of: "its limit", capacity: limit) }
             )
         }
         limits += maxMemoryLimits(uses)
@@ -59,7 +58,7 @@ extension CapacityModel {
             limits += fullest(
                 uses.map { use in
                     LimitUse(
-                        name: "memory.request",
+                        name: .memoryRequest,
                         subject: "memory request of \(use.server.name) (\(use.largest.state.rawValue))",
                         consequence: "under memory pressure the kubelet evicts it before others", kind: .agreed,
                         unit: .bytes, use: use.largest.resident, capacity: request)
@@ -75,7 +74,7 @@ extension CapacityModel {
             let longest = demand.slowCommands.filter({ $0.share > 0 }).max(by: { $0.time < $1.time })
         else { return [] }
         let limit = LimitUse(
-            name: "command.nodeTimeout", subject: "slowest command (\(longest.name))",
+            name: .slowCommand, subject: "slowest command (\(longest.name))",
             consequence: "the node timeout passes, and "
                 + (model.shape.isReplicated ? "a replica replaces the master" : "the cluster is down"),
             kind: .hard, unit: .seconds, use: longest.time / min(1, site.coreLimit ?? 1),
@@ -87,7 +86,7 @@ extension CapacityModel {
     private func threadLimits(_ use: ServerUse) -> [LimitUse] {
         func limit(_ detail: String, _ amount: Double, of capacity: Double) -> LimitUse {
             LimitUse(
-                name: LimitUse.threadName, subject: "main thread of \(use.server.name)\(detail)",
+                name: .thread, subject: "main thread of \(use.server.name)\(detail)",
                 consequence: "the request queue keeps growing", kind: .hard, unit: .share, use: amount,
                 capacity: capacity)
         }
@@ -108,7 +107,7 @@ extension CapacityModel {
         let uses = allUses.filter { maxMemory(of: $0) > 0 }
         guard !uses.isEmpty else { return [] }
         let policy = directives.maxMemoryPolicy
-        func limit(_ name: String, _ detail: String, isFatal: Bool, use: (ServerUse) -> Double) -> [LimitUse] {
+        func limit(_ name: LimitUse.Name, _ detail: String, isFatal: Bool, use: (ServerUse) -> Double) -> [LimitUse] {
             fullest(
                 uses.map {
                     LimitUse(
@@ -121,17 +120,17 @@ extension CapacityModel {
         guard let keysOfFullCache else {
             // A server may have a maxmemory that the cluster's files lack.
             let evicts = directives.maxMemory == 0 && policy.hasPrefix("allkeys")
-            return limit("memory.maxmemory", "", isFatal: !evicts, use: \.memory.used)
+            return limit(.maxMemory, "", isFatal: !evicts, use: \.memory.used)
         }
         let bytesPerKey = directives.maxMemory / keysOfFullCache
-        let eviction = limit("memory.maxmemory", "", isFatal: false) { server in
+        let eviction = limit(.maxMemory, "", isFatal: false) { server in
             // A server that evicts is shown with the memory that it would need to keep all keys.
             let isEvicting = server.wantedKeys > server.keys
             return isEvicting ? server.wantedKeys * bytesPerKey : server.memory.used
         }
         var withoutTTL: [LimitUse] = []
         if uses.contains(where: { $0.lastingKeys > 0 }) {
-            withoutTTL = limit("memory.withoutTTL", " (keys without a TTL)", isFatal: true) {
+            withoutTTL = limit(.keysWithoutTTL, " (keys without a TTL)", isFatal: true) {
                 $0.lastingKeys * bytesPerKey
             }
         }
@@ -148,7 +147,7 @@ extension CapacityModel {
                 guard capacity.isFinite else { return nil }
                 let replicaSuffix = use.memory.resync.bufferOnReplica > 0 ? " and its replica" : ""
                 return LimitUse(
-                    name: "resync.buffer",
+                    name: .resyncBuffer,
                     subject: "output buffer of \(use.server.name)\(replicaSuffix) during a full resync",
                     consequence: "the full resync aborts and restarts in an endless loop", kind: .hard, unit: .bytes,
                     use: use.memory.resyncBuffer, capacity: capacity)
@@ -168,22 +167,22 @@ extension CapacityModel {
                 .compactMap { $0.memory.observed.mainCause(of: load.steady, isResident: true) }
             let detail = causes.first.map { " (\($0))" } ?? ", with all its \(serverNoun) at peak"
             memory += memoryLimit(
-                "memory.worker", worker, load.largest, "memory of \(worker.name)\(detail)",
+                .workerMemory, worker, load.largest, "memory of \(worker.name)\(detail)",
                 isFatal: load.steady > (worker.memoryBytes ?? .infinity))
             if let limit = worker.cores {
                 // One child that writes a snapshot takes a core of its own, or half of a small worker.
                 cores.append(
                     LimitUse(
-                        name: "cpu.worker", subject: "CPU of \(worker.name) during one snapshot or AOF rewrite",
+                        name: .workerCPU, subject: "CPU of \(worker.name) during one snapshot or AOF rewrite",
                         consequence: "servers wait for a core", kind: .hard, unit: .share,
                         use: load.threads + min(1, limit / 2),
                         capacity: limit))
             }
-            network.append(networkLimit("network.worker", "network of \(worker.name)", load))
+            network.append(networkLimit(.network, "network of \(worker.name)", load))
         }
         let measured = serverUses.flatMap { use in
             let capacity = use.server.worker.flatMap { site.workers[$0].memoryBytes }
-            return residentLimits(use, named: "memory.worker", of: "its host's memory", capacity: capacity)
+            return residentLimits(use, named: .workerMemory, of: "its host's memory", capacity: capacity)
         }
         return fullest(memory, orMeasured: measured) + fullest(cores) + fullest(network)
     }
@@ -197,10 +196,10 @@ extension CapacityModel {
                 let worker = site.workers[index]
                 let memoryAfterLoss = LimitUse.Loss(worker: name, resource: "memory of \(worker.name)")
                 let networkAfterLoss = LimitUse.Loss(worker: name, resource: "network of \(worker.name)")
-                memory += memoryLimit("memory.workerLost", worker, load.largestWithAll, memoryAfterLoss.subject)
+                memory += memoryLimit(.workerMemoryAfterLoss, worker, load.largestWithAll, memoryAfterLoss.subject)
                     .map { $0.applying(after: memoryAfterLoss) }
                 network.append(
-                    networkLimit("network.workerLost", networkAfterLoss.subject, load).applying(after: networkAfterLoss)
+                    networkLimit(.networkAfterLoss, networkAfterLoss.subject, load).applying(after: networkAfterLoss)
                 )
             }
         }
@@ -209,7 +208,7 @@ extension CapacityModel {
 
     /// The worker's memory limit as a list of one; empty if the worker's memory is unknown.
     private func memoryLimit(
-        _ name: String, _ worker: ClusterSite.Worker, _ use: Double, _ subject: String, isFatal: Bool = false
+        _ name: LimitUse.Name, _ worker: ClusterSite.Worker, _ use: Double, _ subject: String, isFatal: Bool = false
     ) -> [LimitUse] {
         guard let room = worker.room else { return [] }
         return [
@@ -221,7 +220,9 @@ extension CapacityModel {
         ]
     }
 
-    private func networkLimit(_ name: String, _ subject: String, _ load: CapacityPlan.WorkerUse.Situation) -> LimitUse {
+    private func networkLimit(_ name: LimitUse.Name, _ subject: String, _ load: CapacityPlan.WorkerUse.Situation)
+        -> LimitUse
+    {
         LimitUse(
             name: name, subject: subject, consequence: "replies and replication are delayed", kind: .hard,
             unit: .bytesPerSecond, use: max(load.sent, load.received), capacity: demand.hardware.workerBandwidth)
@@ -237,7 +238,7 @@ extension CapacityModel {
                 guard let disk = worker.diskBytes else { return nil }
                 let files = uses.filter { $0.server.worker == index }.reduce(0) { $0 + $1.files.peak }
                 return LimitUse(
-                    name: "storage.disk", subject: "disk of \(worker.name), with all its servers' files at peak",
+                    name: .disk, subject: "disk of \(worker.name), with all its servers' files at peak",
                     consequence: fullDiskConsequence, kind: .hard, unit: .bytes, use: files,
                     capacity: max(1, disk))
             })
@@ -262,7 +263,7 @@ extension CapacityModel {
         return fullest(
             uses.map { use in
                 LimitUse(
-                    name: "storage.volume",
+                    name: .volume,
                     subject: "volume of \(use.server.name) (\(model.conf.appendOnly ? "AOF rewrite" : cause))",
                     consequence: site.onNFS
                         ? "the export's disk fills up, because NFS does not enforce the size" : fullDiskConsequence,
@@ -277,7 +278,7 @@ extension CapacityModel {
         let written = uses.reduce(0) { $0 + $1.files.written }
         var limits = [
             LimitUse(
-                name: "storage.bandwidth", subject: "network link of the NFS server, all servers together",
+                name: .storageBandwidth, subject: "network link of the NFS server, all servers together",
                 consequence: "disk I/O slows down on every server", kind: .hard, unit: .bytesPerSecond, use: written,
                 capacity: min(demand.hardware.storageBandwidth, AppendOnlyStorage.nfsBytesPerSecond))
         ]
@@ -285,7 +286,7 @@ extension CapacityModel {
         if nfs.export == .sync, model.conf.appendOnly, model.conf.appendFsync == .everysec {
             limits.append(
                 LimitUse(
-                    name: "storage.commits", subject: "commit capacity of the NFS server's disk",
+                    name: .storageCommits, subject: "commit capacity of the NFS server's disk",
                     consequence: "fsyncs take longer than 2 s and servers freeze", kind: .hard, unit: .share,
                     use: commitsPerSecond(uses) * nfs.commit.mean / 1e9, capacity: 1))
         }

@@ -7,12 +7,9 @@ package struct CapacityPlan: Sendable {
     /// Each server's use under today's workload.
     package let now: [ServerUse]
     package let workers: [WorkerUse]
-    /// All limits, ordered by the multiple of today's workload that reaches them; ties keep their declared order.
-    package let limits: [LimitForecast]
+    package let verdict: CapacityVerdict
     /// Latencies today, while one child writes a snapshot, and while all do; nil without load.
     package let answers: [(situation: String, answers: LoadStudy.Answers)]
-    /// The latency at the target's quantile for the multiples of today's requests that were simulated, lowest first.
-    package private(set) var latencyByLoad: [(factor: Double, nanoseconds: Double)] = []
     /// How many pods of this kind fit on the workers; empty without Kubernetes.
     package let fits: [PodFit]
     /// Commits and bytes per second that all servers together send to the storage.
@@ -33,7 +30,7 @@ package struct CapacityPlan: Sendable {
     /// - Parameter isBrief: leaves out the details on which no limit depends: the latency while all children write, and
     ///   the room for more pods.
     package init(
-        _ model: CapacityModel, seed: UInt64, runCount: Int, isBrief: Bool = false,
+        _ model: CapacityModel, seed: UInt64, runCount: Int, months: Double = 0, isBrief: Bool = false,
         shouldStop: @escaping () -> Bool = { false }
     ) {
         self.model = model
@@ -42,31 +39,16 @@ package struct CapacityPlan: Sendable {
         let demand = model.demand
         now = model.uses(demand)
         workers = model.workers(now)
-        var forecasts = LimitForecast.all(of: model)
+        verdict = CapacityVerdict(model, seed: seed, effort: .runs(runCount, months: months), shouldStop: shouldStop)
         var answers: [(situation: String, answers: LoadStudy.Answers)] = []
-        let situations = [("now", 0), ("one child writes", 1)] + (isBrief ? [] : [("all children write", now.count)])
-        for (situation, rewriting) in situations {
+        if let requests = verdict.requests { answers.append(("now", requests.answers)) }
+        for (situation, rewriting) in [("one child writes", 1)] + (isBrief ? [] : [("all children write", now.count)]) {
             guard let setup = model.loadSetup(demand, rewriting: rewriting) else { continue }
             let study = LoadStudy(
-                setup, expectations: demand.expectations, seed: seed, runCount: runCount,
-                shouldStop: shouldStop)
-            guard var result = study.answers() else { continue }
-            var tried: [(factor: Double, nanoseconds: Double)] = [(1, result.expected.value)]
-            if rewriting == 0, let factor = study.largestFactor(observe: { tried.append(($0, $1)) }) {
-                latencyByLoad = tried.sorted { $0.factor < $1.factor }
-                let uncertainty = model.throughputUncertainty
-                let range = Interval(low: factor.interval.low / uncertainty, high: factor.interval.high * uncertainty)
-                forecasts.append(
-                    LimitForecast(
-                        LimitUse(latency: result, of: demand), factor: Estimate(value: factor.value, interval: range),
-                        of: demand))
-                result = study.widening(result, forThroughputWithin: uncertainty)
-            }
-            answers.append((situation, result))
+                setup, expectations: demand.expectations, seed: seed, runCount: runCount, shouldStop: shouldStop)
+            if let result = study.answers() { answers.append((situation, result)) }
         }
         self.answers = answers
-        limits = forecasts.enumerated().sorted { ($0.element.factor, $0.offset) < ($1.element.factor, $1.offset) }
-            .map(\.element)
         if case .kubernetes(let deployment) = model.model.deployment {
             let names = model.usedWorkers(now).prefix(PodFit.maxWorkers).map { model.site.workers[$0].name }
             fits = PodFit.all(deployment, workers: isBrief ? [] : names, most: isBrief ? 0 : PodFit.most, seed: seed)
@@ -76,15 +58,10 @@ package struct CapacityPlan: Sendable {
         commitsPerSecond = model.commitsPerSecond(now)
         bytesToStorage = now.reduce(0) { $0 + $1.files.written }
         unknown = model.unknown(at: demand)
-        history = HistoryOutlook(model, limits: forecasts)
+        history = HistoryOutlook(model, limits: verdict.limits)
     }
 
-    /// The limits by the date on which growth reaches them. Those without a date follow in the order of `limits`.
-    package var limitsByDate: [LimitForecast] {
-        limits.enumerated().sorted {
-            ($0.element.months ?? .infinity, $0.offset) < ($1.element.months ?? .infinity, $1.offset)
-        }.map(\.element)
-    }
+    package var limits: [LimitForecast] { verdict.limits }
 
     /// False if a hard limit is exceeded today; nil if none is known to be, but some capacities or loads are unknown.
     package var isEnough: Bool? {
@@ -97,7 +74,7 @@ extension LimitUse {
     init(latency answers: LoadStudy.Answers, of demand: Demand) {
         let target = demand.expectations
         self.init(
-            name: LimitUse.latencyName, subject: "latency target of the busiest master (\(target.quantileName))",
+            name: .latency, subject: "latency target of the busiest master (\(target.quantileName))",
             consequence: "latency exceeds the target, or requests time out", kind: .hard, unit: .seconds,
             use: answers.expected.value / 1e9, capacity: target.latency)
     }

@@ -78,20 +78,15 @@ package struct LimitForecast: Sendable {
         self.factor = factor
         self.months = months
         let uncertainty = model.throughputUncertainty
-        let hasRange = limit.name == LimitUse.threadName && factor.isFinite
+        let hasRange = limit.name == .thread && factor.isFinite
         factorInterval = hasRange ? Interval(low: factor / uncertainty, high: factor * uncertainty) : nil
     }
 
-    /// A limit found by a simulation that scaled reads and writes.
-    init(_ limit: LimitUse, factor: Estimate, of demand: Demand) {
+    init(limit: LimitUse, factor: Double, factorInterval: Interval?, months: Double?) {
         self.limit = limit
-        self.factor = factor.value
-        factorInterval = factor.interval
-        let today = demand.reads.value + demand.writes.value
-        months = Self.firstMonth { months in
-            let later = demand.after(months: months)
-            return later.reads.value + later.writes.value > today * factor.value
-        }
+        self.factor = factor
+        self.factorInterval = factorInterval
+        self.months = months
     }
 
     /// The first month in which a condition holds; 0 if it does today, even if a shrinking workload ends it later.

@@ -12,12 +12,30 @@ package struct LimitUse: Sendable, Equatable {
         case eviction
     }
 
-    package static let threadName = "cpu.thread"
-    package static let clientsName = "clients.maxclients"
-    package static let latencyName = "expectation.latency"
+    /// The raw values are the stable identifiers in results.
+    package enum Name: String, Sendable {
+        case memoryLimit = "memory.limit"
+        case memoryRequest = "memory.request"
+        case maxMemory = "memory.maxmemory"
+        case keysWithoutTTL = "memory.withoutTTL"
+        case memoryOverhead = "memory.overhead"
+        case workerMemory = "memory.worker"
+        case workerMemoryAfterLoss = "memory.workerLost"
+        case resyncBuffer = "resync.buffer"
+        case clients = "clients.maxclients"
+        case thread = "cpu.thread"
+        case workerCPU = "cpu.worker"
+        case latency = "expectation.latency"
+        case slowCommand = "command.nodeTimeout"
+        case network = "network.worker"
+        case networkAfterLoss = "network.workerLost"
+        case volume = "storage.volume"
+        case disk = "storage.disk"
+        case storageBandwidth = "storage.bandwidth"
+        case storageCommits = "storage.commits"
+    }
 
-    /// A stable identifier, such as `memory.worker`.
-    package let name: String
+    package let name: Name
     /// In words, with the place: "memory of node1 while all its pods rewrite".
     package let subject: String
     /// The consequence of exceeding it.

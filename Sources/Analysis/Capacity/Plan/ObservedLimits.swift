@@ -102,7 +102,7 @@ extension CapacityModel {
             }
             let detail = server.command.isEmpty ? "as measured" : "busy with \(server.command)"
             return LimitUse(
-                name: LimitUse.threadName, subject: "main thread of \(server.displayName) (\(detail))",
+                name: .thread, subject: "main thread of \(server.displayName) (\(detail))",
                 consequence: "requests queue up: a thread counts as full from 95 % of its CPU", kind: .hard,
                 unit: .share, use: cores, capacity: capacity)
         }
@@ -111,7 +111,8 @@ extension CapacityModel {
     /// The limit for a server whose resident memory was measured close to `capacity`.
     ///
     /// - Parameter capacity: nil for the memory that the server reported for its host.
-    func residentLimits(_ use: ServerUse, named name: String, of owner: String, capacity: Double?) -> [LimitUse] {
+    func residentLimits(_ use: ServerUse, named name: LimitUse.Name, of owner: String, capacity: Double?) -> [LimitUse]
+    {
         use.observed.compactMap { server in
             let usable = Demand.ObservedServer.fullFraction * (capacity ?? server.hostMemory)
             guard usable > 0, server.residentMemory > usable else { return nil }
@@ -129,7 +130,7 @@ extension CapacityModel {
         guard isFull, use.memory.observed.counted > maxMemory(of: use) / 10 else { return [] }
         return [
             LimitUse(
-                name: "memory.overhead", subject: "memory besides keys of \(use.nameWithCause(isResident: false))",
+                name: .memoryOverhead, subject: "memory besides keys of \(use.nameWithCause(isResident: false))",
                 consequence: "keys are evicted to make room, and get less than half of maxmemory", kind: .hard,
                 unit: .bytes, use: use.memory.observed.counted, capacity: maxMemory(of: use) / 2)
         ]
@@ -141,7 +142,7 @@ extension CapacityModel {
         guard !refusing.isEmpty, directives.maxMemoryPolicy.hasPrefix("volatile") else { return [] }
         return [
             LimitUse(
-                name: "memory.withoutTTL", subject: "maxmemory of \(use.nameWithCause(isResident: false))",
+                name: .keysWithoutTTL, subject: "maxmemory of \(use.nameWithCause(isResident: false))",
                 consequence: oomConsequence, kind: .hard, unit: .bytes, use: use.memory.measuredUse(of: refusing),
                 capacity: maxMemory(of: use), isFatal: true)
         ]
@@ -153,12 +154,12 @@ extension CapacityModel {
         func limit(_ name: String, clients: Double, reported: Double) -> LimitUse {
             let usesDirective = reported == 0 || directives.overridden.contains("maxclients")
             return LimitUse(
-                name: LimitUse.clientsName, subject: "maxclients of \(name)",
+                name: .clients, subject: "maxclients of \(name)",
                 consequence: "new clients are refused", kind: .hard, unit: .count, use: clients + ofCluster,
                 capacity: usesDirective ? directives.maxClients : reported)
         }
         guard amounts.connections.value > 0 || use.observed.contains(where: \.refusesClients) else { return [] }
-        let isStatedByUser = demand.source(of: "connections") == "--set"
+        let isStatedByUser = demand.origin(of: "connections") == .option
         let refusals = use.observed.filter { $0.refusesClients && !isStatedByUser }.map { server in
             // The cluster's own connections may have been fewer or more than those of the model.
             let clients = max(server.connections, server.maxClients + 1 - ofCluster)
@@ -185,7 +186,7 @@ extension Demand {
                 case .replies: ["server.requestTime"]
                 case .shards: []
                 }
-            return !settings.contains { source(of: $0) == "--set" }
+            return !settings.contains { origin(of: $0) == .option }
         }
     }
 }

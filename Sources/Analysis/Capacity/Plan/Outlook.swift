@@ -21,7 +21,8 @@ package struct UsageTrend: Sendable {
     /// nothing grows.
     ///
     /// - Parameter history: its range replaces that of the growth rates.
-    package static func all(of model: CapacityModel, sizing: Sizing, history: HistoryOutlook? = nil) -> [UsageTrend] {
+    package static func all(of model: CapacityModel, sizing: SizeTable, history: HistoryOutlook? = nil) -> [UsageTrend]
+    {
         guard model.demand.grows else { return [] }
         let spanMonths = sizing.months > 0 ? sizing.months * 1.25 : 12
         let times = (0...steps).map { spanMonths * Double($0) / Double(steps) }
@@ -50,15 +51,15 @@ package struct UsageTrend: Sendable {
     ) -> [SizedResource: (use: Double, limit: Double?)] {
         let uses = model.uses(amounts)
         let limits = model.limits(amounts)
-        func tightest(_ names: String...) -> (use: Double, limit: Double?)? {
+        func tightest(_ names: LimitUse.Name...) -> (use: Double, limit: Double?)? {
             limits.filter { names.contains($0.name) }.max { $0.ratio < $1.ratio }.map { ($0.use, $0.capacity) }
         }
         let readings: [SizedResource: (use: Double, limit: Double?)?] = [
-            .memoryLimit: tightest("memory.limit") ?? (uses.largest(\.largest.resident), nil),
-            .maxMemory: tightest("memory.maxmemory"), .replicaBuffer: tightest("resync.buffer"),
-            .cpuRequest: tightest("cpu.thread"),
-            .volume: tightest("storage.volume") ?? (uses.largest(\.files.peak), nil),
-            .workerMemory: tightest("memory.worker", "memory.workerLost"), .workerDisk: tightest("storage.disk"),
+            .memoryLimit: tightest(.memoryLimit) ?? (uses.largest(\.largest.resident), nil),
+            .maxMemory: tightest(.maxMemory), .replicaBuffer: tightest(.resyncBuffer),
+            .cpuRequest: tightest(.thread),
+            .volume: tightest(.volume) ?? (uses.largest(\.files.peak), nil),
+            .workerMemory: tightest(.workerMemory, .workerMemoryAfterLoss), .workerDisk: tightest(.disk),
         ]
         return readings.compactMapValues(\.self)
     }
@@ -76,7 +77,7 @@ package struct LossLoad: Sendable {
     package let shardsLost: Int
 
     /// The worker and the zone whose loss leaves another worker fullest.
-    package static func worst(of model: CapacityModel, sizing: Sizing) -> [LossLoad] {
+    package static func worst(of model: CapacityModel, sizing: SizeTable) -> [LossLoad] {
         let site = model.site
         let uses = model.uses(sizing.demand)
         let occupiedWorkers = model.usedWorkers(uses)

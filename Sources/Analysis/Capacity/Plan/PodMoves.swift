@@ -37,19 +37,42 @@ struct PodMoves {
         return targets
     }
 
-    /// Whether a worker that has only one pod of this kind rejects a second one.
+    /// Whether a worker that has only one pod of this kind rejects a second one. A spread constraint does
+    /// so only while other workers are empty, so it does not count.
     mutating func keepsApart(_ pod: Int) -> Bool {
         let set = deployment.roster.seats[pod].set
         if let known = cachedKeepsApart[set] { return known }
         let alone = feasibleNodes(of: pod, beside: [], without: nil)
         let isApart =
-            alone.first.map { !feasibleNodes(of: pod, beside: [(pod, $0)], without: nil).contains($0) } ?? false
+            alone.first.map { !feasibleNodes(of: pod, beside: [(pod, $0)], without: nil, spreads: false).contains($0) }
+            ?? false
         cachedKeepsApart[set] = isApart
         return isApart
     }
 
+    /// Whether the scheduler finds a place for all pods of a cordoned worker, one after another.
+    ///
+    /// - Parameter servers: their `fallbackWorkers` say where each pod's volumes can be mounted.
+    func canDrain(_ worker: Int, of servers: [ClusterSite.Server]) -> Bool {
+        let name: String = nodes[worker].name
+        var moved: [String?] = placement.map { $0 == name ? nil : $0 }
+        for pod in placement.indices where placement[pod] == name {
+            let reachable: [String] = servers[pod].fallbackWorkers.map { nodes[$0].name }
+            guard !reachable.isEmpty else { return false }
+            let feasible: [String] = feasibleNodes(of: pod, beside: moved.enumerated().map { ($0, $1) }, without: nil)
+            func pods(on node: String) -> Int { moved.count { $0 == node } }
+            guard let target = feasible.filter(reachable.contains).min(by: { pods(on: $0) < pods(on: $1) }) else {
+                return false
+            }
+            moved[pod] = target
+        }
+        return true
+    }
+
     /// Names of the nodes that can take a pod like this one, given the placement of `others`.
-    private func feasibleNodes(of pod: Int, beside others: [(pod: Int, node: String?)], without lost: String?)
+    private func feasibleNodes(
+        of pod: Int, beside others: [(pod: Int, node: String?)], without lost: String?, spreads: Bool = true
+    )
         -> [String]
     {
         var objects = deployment.objects
@@ -63,9 +86,22 @@ struct PodMoves {
         }
         var set = deployment.roster.set(of: pod)
         set.volumeClaimTemplates = []
+        if !spreads { set.template.spec.topologySpreadConstraints = [] }
         let ordinal = deployment.roster.seats[pod].ordinal
         let decision = Scheduler(version: deployment.version).evaluate(
             pod: set.pod(ordinal: ordinal, version: deployment.version), in: objects)
         return decision.nodes.filter(\.feasible).map(\.node)
+    }
+}
+
+extension CapacityModel {
+    /// The workers whose drain leaves a pod Pending; nil without Kubernetes, or if the workers are only assumed.
+    package var undrainableWorkers: Set<String>? {
+        guard let deployment = model.kubernetes, site.workers.allSatisfy({ $0.memoryBytes != nil }) else { return nil }
+        let names: [String] = site.workers.map(\.name)
+        let moves = PodMoves(
+            deployment, placement: site.servers.map { server in server.worker.map { names[$0] } },
+            nodes: deployment.objects.nodes.filter { names.contains($0.name) })
+        return Set(names.indices.filter { !moves.canDrain($0, of: site.servers) }.map { names[$0] })
     }
 }

@@ -6,10 +6,10 @@ package import SystemModel
 /// They apply to every server, because any replica may become the master of the busiest shard.
 package struct ServerSizes: Sendable, Equatable {
     /// The peak memory use.
-    package let memoryRequest: Double
+    package private(set) var memoryRequest: Double
     /// The peak of a server that has filled `maxMemory`, so that writes are refused before it is OOM-killed. It allows
     /// for slower forks, during which more pages are copied.
-    package let memoryLimit: Double
+    package private(set) var memoryLimit: Double
     package let maxMemory: Double
     /// `repl-backlog-size`, and the limit of a replica's output buffer; nil without replicas.
     package let backlog: Double?
@@ -72,6 +72,19 @@ package struct ServerSizes: Sendable, Equatable {
         volume = files > 0 && files.isFinite ? volumeGibibytes * Self.gibibyte : nil
         let tenthsOfCore = (uses.largest(\.mainThread.leastCores) * 10).rounded(.up)
         cores = max(0.1, tenthsOfCore / 10)
+    }
+
+    /// These sizes with a request and a limit that people would order.
+    package var orderable: ServerSizes {
+        var sizes: ServerSizes = self
+        sizes.memoryRequest = Self.orderable(memoryRequest)
+        sizes.memoryLimit = Self.orderable(memoryLimit)
+        return sizes
+    }
+
+    /// Rounds up to 128Mi, 192Mi, 256Mi, 384Mi and so on, and to whole GiB from 2 GiB.
+    package static func orderable(_ bytes: Double) -> Double {
+        min(rounded(bytes, steps: 2), (bytes / gibibyte).rounded(.up) * gibibyte)
     }
 
     /// Rounds up to whole MiB, with this many steps between two powers of two.

@@ -17,19 +17,19 @@ package enum SizedResource: String, Sendable, CaseIterable {
     case workerDisk = "worker.disk"
 
     /// The names of the limits that its size sets.
-    package var limitNames: [String] {
+    package var limitNames: [LimitUse.Name] {
         switch self {
-        case .memoryRequest: ["memory.request"]
-        case .memoryLimit: ["memory.limit"]
-        case .maxMemory: ["memory.maxmemory", "memory.withoutTTL", "memory.overhead"]
-        case .replicaBuffer: ["resync.buffer"]
-        case .maxClients: [LimitUse.clientsName]
-        case .volume: ["storage.volume"]
-        case .shards: [LimitUse.threadName, LimitUse.latencyName]
-        case .workers: ["network.worker", "network.workerLost"]
-        case .workerMemory: ["memory.worker", "memory.workerLost"]
-        case .workerCores: ["cpu.worker"]
-        case .workerDisk: ["storage.disk"]
+        case .memoryRequest: [.memoryRequest]
+        case .memoryLimit: [.memoryLimit]
+        case .maxMemory: [.maxMemory, .keysWithoutTTL, .memoryOverhead]
+        case .replicaBuffer: [.resyncBuffer]
+        case .maxClients: [.clients]
+        case .volume: [.volume]
+        case .shards: [.thread, .latency]
+        case .workers: [.network, .networkAfterLoss]
+        case .workerMemory: [.workerMemory, .workerMemoryAfterLoss]
+        case .workerCores: [.workerCPU]
+        case .workerDisk: [.disk]
         case .backlog, .cpuRequest, .cpuLimit: []
         }
     }
@@ -62,7 +62,7 @@ extension CapacityModel {
         var sizes = site.sizes(in: model)
         // Single servers may have been measured with other values than those of the files.
         sizes[.maxMemory] = uses(demand).map(maxMemory(of:)).filter { $0 > 0 }.min()
-        sizes[.maxClients] = limits(demand, .server).first { $0.name == LimitUse.clientsName }?.capacity
+        sizes[.maxClients] = limits(demand, .server).first { $0.name == .clients }?.capacity
         sizes[.volume] = volumeBytes
         guard model.shape.isReplicated else { return sizes }
         sizes[.backlog] = Double(model.conf.replicationBacklogBytes)

@@ -21,6 +21,8 @@ package struct WorkerSize: Sendable {
 package struct WorkerNeeds: Sendable {
     /// No two servers may share a worker.
     package var isApart: Bool
+    /// The other workers must have room for the requests of a drained worker's pods.
+    package var allowsDrains: Bool = false
     /// Today's number and sizes of workers.
     private let today: Sizes
     private let site: ClusterSite
@@ -133,9 +135,10 @@ package struct WorkerNeeds: Sendable {
         let cores = today[.workerCores] ?? .infinity
         // The pods of a lost worker stay Pending if there is no room for their requests.
         let running = Double(own + 1) * requested > room ? own : all
+        let scheduled = Double(allowsDrains && count > 1 ? Self.divideRoundingUp(shape.nodes, by: count - 1) : own)
         var shortages: [SizedResource] = []
-        if max(Double(own) * requested, Double(running) * peak.bytes) > room { shortages.append(.workerMemory) }
-        let requestedCores = others.cores + Double(own) * (request.cores + sidecars.cores)
+        if max(scheduled * requested, Double(running) * peak.bytes) > room { shortages.append(.workerMemory) }
+        let requestedCores = others.cores + scheduled * (request.cores + sidecars.cores)
         if max(requestedCores, Double(own) * peak.cores + min(1, cores / 2)) > cores { shortages.append(.workerCores) }
         if !site.onNFS, Double(own) * peak.files > today[.workerDisk] ?? .infinity { shortages.append(.workerDisk) }
         return shortages
@@ -153,8 +156,9 @@ package struct WorkerNeeds: Sendable {
 
     /// One or two changes that make room: the fewest workers of today's size, and the fewest larger ones.
     package var changes: [Sizes] {
-        let first = max(fewest, isApart ? shape.nodes : 1)
-        let counts = (first...max(first, shape.nodes)).filter { count in
+        let most: Int = shape.nodes + (allowsDrains ? 1 : 0)
+        let first = max(fewest, isApart ? most : 1)
+        let counts = (first...max(first, most)).filter { count in
             count >= shape.nodes || Double(servers(onEachOf: count).own) * link <= 1
         }
         let largestBytes = max(Double(SizeBounds.workerGibibytes) * 0x1p30, today[.workerMemory] ?? 0)

@@ -133,7 +133,7 @@ package struct WorkloadModel: Sendable {
     /// its `maxmemory`, so only its volume counts.
     package func limitsOfAssumedDataset(at amounts: Demand) -> [LimitUse] {
         guard !isSizedByMemoryLimit else { return [] }
-        let names = evicts ? ["memory.limit", "storage.volume"] : ["memory.limit"]
+        let names: [LimitUse.Name] = evicts ? [.memoryLimit, .volume] : [.memoryLimit]
         return (capacity.limits(amounts, .server) + capacity.limits(amounts, .storage)).filter {
             names.contains($0.name)
         }

@@ -47,7 +47,7 @@ struct HistoryWorkload {
     /// A value is typed if it is from `--set`, or if its source in the file is neither a guess nor a measurement.
     func isTyped(_ key: String) -> Bool {
         guard let source = base.source(of: base.statedAmount(behind: key)) else { return false }
-        return !Environment.Provenance.isGuess(source) && !Environment.Provenance.isMeasurement(source)
+        return !ValueOrigin(source).yieldsToHistory
     }
 
     /// No measurement has a growth, so one in the file is typed unless the file calls its amount a guess.
@@ -61,7 +61,7 @@ struct HistoryWorkload {
 
     mutating func record(_ key: String, _ value: String, source: String? = nil) {
         demand.provenance.removeAll { $0.path == key || $0.path.hasPrefix("\(key)[") }
-        let history = Environment.Provenance.historyPrefix + forecast.history.source
+        let history = ValueOrigin.historyPrefix + forecast.history.source
         demand.provenance.append(.init(path: key, value: value, source: source ?? history))
     }
 

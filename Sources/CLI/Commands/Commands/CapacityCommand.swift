@@ -16,6 +16,7 @@ struct CapacityCommand: ParsableCommand {
         discussion: """
             EXAMPLES
               rehearse capacity cluster.yaml --set demand.keys=40M
+              rehearse capacity --set data=50GB --set traffic=200k
               rehearse capacity --set demand.keys=40M --goal lose-zone:15s --patch new
               rehearse capacity models/two-nodes-six-pods
               rehearse capacity models/two-nodes-six-pods --set demand.keys=2M --set demand.writes=5k
@@ -28,7 +29,7 @@ struct CapacityCommand: ParsableCommand {
             sizes, reads, writes and growth) comes from MODEL/demand.yaml or --demand. Use --set demand.PATH to change
             it, such as demand.peak=4x for the busiest hour. For the schema, see `rehearse man measuring`.
 
-            If a limit is reached within --in, the answer opens with one order and its date. demand.headroom sets its
+            If a limit is reached within --in, the answer has one order and its date. demand.headroom sets its
             margin (default 10%), and demand.leadTime the time for a delivery. With demand.prices, the cheapest option
             comes first.
 
@@ -115,8 +116,14 @@ struct CapacityCommand: ParsableCommand {
 
     @OptionGroup var work: WorkOption
 
+    /// A workload without a cluster asks for a design.
+    private var hasOnlyWorkload: Bool {
+        system.words.isEmpty && system.chartOptions.chart == nil && from.isEmpty && failOn == nil
+            && (!system.overrides.isEmpty || input.demand.file != nil)
+    }
+
     func validate() throws {
-        if goal == nil { try system.validate() }
+        if goal == nil, !hasOnlyWorkload { try system.validate() }
         let plansChange: Bool = goal != nil && !system.words.isEmpty
         if !steps.isEmpty, !plansChange {
             throw ValidationError("--with and --skip change a plan: add a cluster and --goal")
@@ -145,7 +152,7 @@ struct CapacityCommand: ParsableCommand {
     }
 
     func run() throws {
-        if let goal { return try run(goal: goal) }
+        if goal != nil || hasOnlyWorkload { return try run(goal: goal) }
         let options = StudyOptions(
             try system.input(isQuiet: progress.isQuiet), runs: runCount, seed: random.seed, threads: threads.count)
         var request = CapacityRequest(options)
@@ -177,7 +184,7 @@ struct CapacityCommand: ParsableCommand {
     }
 
     /// Designs a new cluster that meets the goal or, if a cluster is given, finds the smallest change that does.
-    private func run(goal: String) throws {
+    private func run(goal: String?) throws {
         let designsNewCluster = system.words.isEmpty
         if designsNewCluster, system.chartOptions.chart == nil, !system.values.isEmpty {
             throw ValidationError("--values needs --chart PATH")

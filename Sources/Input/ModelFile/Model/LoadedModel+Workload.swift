@@ -42,9 +42,10 @@ extension LoadedModel {
         if demand.peak.factor > 1 { derived.insert(.load) }
         // A measured fsync time holds only for the storage that it was measured on.
         let changesStorage = model.environment.provenance.contains { setting in
-            setting.source == "--set" && (setting.path.hasPrefix("nfs.") || setting.path.hasPrefix("disk."))
+            ValueOrigin(setting.source) == .option
+                && (setting.path.hasPrefix("nfs.") || setting.path.hasPrefix("disk."))
         }
-        if changesStorage, demand.source(of: "server.fsyncTime") != "--set" { demand.server.fsyncTime = 0 }
+        if changesStorage, demand.origin(of: "server.fsyncTime") != .option { demand.server.fsyncTime = 0 }
         let isSizeKnown = demand.source(of: "keys") != nil
         if isSizeKnown {
             let notStated = [SettingsReader.builtIn, Environment.Provenance.defaultSource, Self.workloadDatasetSource]
@@ -66,16 +67,17 @@ extension LoadedModel {
     private func originOfWrites(in demand: Demand) -> OriginOfWrites {
         let load = normalLoad
         let loadSource = source(of: .load) ?? Environment.Provenance.defaultSource
-        if loadSource == "--set" { return .environment }
+        if ValueOrigin(loadSource) == .option { return .environment }
         if let source = demand.source(of: "writes") {
             let isWorkloadRateHigher = demand.writes.value > load * Double(model.shape.masters)
             // An import has written the same measurement to both files, and only the workload is measured again.
             let isCopy = source.hasPrefix("live:") && loadSource.hasPrefix("INFO commandstats, watched")
             let yieldsToHistory =
-                source.hasPrefix(Environment.Provenance.historyPrefix)
-                && (Environment.Provenance.isMeasurement(loadSource) || Environment.Provenance.isGuess(loadSource)
+                source.hasPrefix(ValueOrigin.historyPrefix)
+                && (ValueOrigin(loadSource).yieldsToHistory
                     || loadSource == Environment.Provenance.defaultSource)
-            return source == "--set" || isWorkloadRateHigher || isCopy || yieldsToHistory ? .workload : .environment
+            return ValueOrigin(source) == .option || isWorkloadRateHigher || isCopy || yieldsToHistory
+                ? .workload : .environment
         }
         let isLoadStated =
             loadSource != Environment.Provenance.defaultSource && !Environment.Provenance.isGuess(loadSource)
@@ -106,7 +108,7 @@ extension LoadedModel {
 
     /// The model with the default write rate if its rate is 0. A rate of 0 from `--set` is kept.
     package var withWrites: LoadedModel {
-        guard model.environment.load == 0, source(of: .load) != "--set" else { return self }
+        guard model.environment.load == 0, ValueOrigin(source(of: .load)) != .option else { return self }
         var loaded = self
         loaded.model.environment.load = SystemModel.defaultLoad
         loaded.record(.load, QuantityUnit.plain.text(SystemModel.defaultLoad), from: "guess: this event needs writes")

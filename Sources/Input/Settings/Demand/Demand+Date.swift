@@ -29,7 +29,7 @@ extension Demand {
         var current = after(months: Double(today.days - asOf.days) / Self.daysPerMonth)
         current.asOf = today
         for (key, path) in Self.growingAmounts {
-            let isCurrent = source(of: statedAmount(behind: key)) == "--set" && source(of: "asOf") != "--set"
+            let isCurrent = origin(of: statedAmount(behind: key)) == .option && origin(of: "asOf") != .option
             let grown = current[keyPath: path].value
             // Zero times an overflowing growth is not a number.
             current[keyPath: path].value =

@@ -9,9 +9,9 @@ package import SystemModel
 /// every value in `Demand.provenance`. Times are in seconds.
 package enum DemandReader {
     /// The prefix of the workload's `--set` keys.
-    private static let prefix = "demand."
+    static let prefix = "demand."
     /// The keys of the settings that may have a `growth`.
-    private static let growingAmounts: [String] = Demand.growingAmounts.map(\.key)
+    static let growingAmounts: [String] = Demand.growingAmounts.map(\.key)
 
     /// Splits the `--set` options into those that change the workload and those that change the model.
     package static func split(_ overrides: [String]) -> (demand: [String], model: [String]) {
@@ -73,55 +73,6 @@ package enum DemandReader {
         }
         try log.throwIfFailed()
         return demand
-    }
-
-    /// `demand.growth` is applied last, so that it covers all amounts.
-    package static func growthLast(_ overrides: [String]) -> [String] {
-        let isGrowth = { (text: String) in text.hasPrefix("\(prefix)growth=") }
-        return overrides.filter { !isGrowth($0) } + overrides.filter(isGrowth)
-    }
-
-    /// Applies the same growth to every setting that can grow.
-    private static func grow(_ root: YAMLNode, by growth: YAMLNode) -> YAMLNode {
-        growingAmounts.reduce(root) { root, name in
-            guard let amount = root[alike: "spec"]?[alike: name] else { return root }
-            let value = amount["value"] ?? amount
-            let location = growth.location
-            var entries = [
-                YAMLNode.Entry(key: "value", keyLocation: location, value: value),
-                YAMLNode.Entry(key: "growth", keyLocation: location, value: growth),
-            ]
-            if let source = amount["source"] {
-                entries.append(YAMLNode.Entry(key: "source", keyLocation: location, value: source))
-            }
-            let grown = YAMLNode(content: .mapping(entries), location: amount.location)
-            return root.replacing(["spec", name][...], by: grown) ?? root
-        }
-    }
-
-    /// The document with one `--set demand.PATH=VALUE` applied.
-    package static func apply(_ text: String, to root: YAMLNode, _ log: DiagnosticLog) -> YAMLNode {
-        guard let equals = text.firstIndex(of: "=") else {
-            log.error(
-                at: .option(text), "no KEY=VALUE", "a key, an equals sign and a value are needed",
-                instead: "write --set demand.keys=2M")
-            return root
-        }
-        var path = text[..<equals].trimmed.dropFirst(prefix.count).split(separator: ".").map(String.init)
-        let value = YAMLNode(
-            content: .scalar(text[text.index(after: equals)...].trimmed, .plain), location: .option(text))
-        if path == ["growth"] { return grow(root, by: value) }
-        // The value of a setting changes; its growth stays.
-        let existingSetting = path.reduce(root[alike: "spec"]) { $0?[alike: $1] }
-        if existingSetting?["value"] != nil { path.append("value") }
-        if let replaced = root.withoutQuantiles(besides: path).replacing((["spec"] + path)[...], by: value) {
-            return replaced
-        }
-        log.error(
-            at: .option(text), "the path \(path.joined(separator: "."))",
-            "it goes through a value that is not a mapping",
-            instead: "use the path of the value itself")
-        return root
     }
 
     // MARK: Sections
@@ -193,7 +144,7 @@ package enum DemandReader {
         demand.completeFromLifetime()
         demand.shards = ShardListReader.read(spec, log)
         // A skew from --set replaces the file's list of shards.
-        if ["hottestShard", "hottestLoad"].contains(where: { demand.source(of: $0) == "--set" }) { demand.shards = [] }
+        if ["hottestShard", "hottestLoad"].contains(where: { demand.origin(of: $0) == .option }) { demand.shards = [] }
         readDate(spec, &demand, log)
         readValues(spec, &demand, log)
     }

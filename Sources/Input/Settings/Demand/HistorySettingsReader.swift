@@ -1,6 +1,6 @@
 import InputFields
 import SavedText
-package import SystemModel
+import SystemModel
 
 /// Reads the settings of a workload that say how its history is used.
 enum HistorySettingsReader {
@@ -24,15 +24,5 @@ enum HistorySettingsReader {
             }
             demand.ignoredDays += days
         }
-    }
-}
-
-extension Environment.Provenance {
-    /// The beginning of the source of a value from a history.
-    package static let historyPrefix: String = "history: "
-
-    /// Whether a source is one that Rehearse writes for a measurement, or says that it is one.
-    package static func isMeasurement(_ source: String) -> Bool {
-        ["live:", "info ", "redis-cli", "measured", historyPrefix].contains(where: source.lowercased().hasPrefix)
     }
 }

@@ -37,6 +37,7 @@ package struct SettingGroup: Sendable {
                 "asOf": "The date of these numbers. They grow from then to the current date.",
                 "ignoreDays": "Days of a history to leave out, such as `2026-11-27,2026-11-28`.",
                 "keySize": "The size of a key's name.",
+                "valueSize": "Makes all values strings of this size, such as `1KB`. A file has the list `values`.",
                 "expiring": "The fraction of keys that expire.",
                 "lifetime": "Their TTL.",
                 "pipelining": "The requests that a client sends together.",

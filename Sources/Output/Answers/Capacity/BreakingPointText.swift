@@ -12,15 +12,15 @@ import Wording
 
 extension BreakingPoint.Cause {
     /// The limits whose ID as a cause differs from their name.
-    private static let limitIDs: [String: String] = [
-        "memory.maxmemory": "maxmemory", "memory.limit": "memoryLimit", "memory.worker": "workerMemory",
-        "memory.workerLost": "workerMemory", "cpu.thread": "thread", "resync.buffer": "outputBuffer",
+    private static let limitIDs: [LimitUse.Name: String] = [
+        .maxMemory: "maxmemory", .memoryLimit: "memoryLimit", .workerMemory: "workerMemory",
+        .workerMemoryAfterLoss: "workerMemory", .thread: "thread", .resyncBuffer: "outputBuffer",
     ]
 
     fileprivate var id: String {
         switch self {
         case .run(let run, _): run.resyncFailure?.rawValue ?? (run.harm ?? .tooSlow).rawValue
-        case .limit(let limit): Self.limitIDs[limit.name] ?? limit.name
+        case .limit(let limit): Self.limitIDs[limit.name] ?? limit.name.rawValue
         }
     }
 

@@ -11,9 +11,11 @@ struct CapacityHeadline {
     let plan: CapacityPlan
     /// The requested time in months from now; 0 is today.
     let months: Double
+    /// The values in the user's files that a history replaces.
+    var replaced: [Environment.Provenance] = []
 
     private var demand: Demand { plan.model.demand }
-    private var reachedLimits: [LimitForecast] { plan.limitsByDate.filter { $0.isReached(within: months) } }
+    private var reachedLimits: [LimitForecast] { plan.limits.byDate.filter { $0.isReached(within: months) } }
     /// The worker resources that the verdict depends on, but whose size the input does not give.
     private var unknownResources: [CapacityPlan.Unknown] { plan.model.unknown(at: demand.largest(within: months)) }
     private var monthsText: String { "\(Digits.shortest(months, 1)) month\(months == 1 ? "" : "s")" }
@@ -45,14 +47,20 @@ struct CapacityHeadline {
 
     /// The sentences of `text` that qualify the answer.
     var caveats: [String] {
-        let sentences: [String] = [latencyText, rangeText, assumptionsText].filter { !$0.isEmpty }
+        let sentences: [String] = [latencyText, rangeText, assumptionsText, replacedText].filter { !$0.isEmpty }
         return sentences.map { String($0.dropFirst()) } + (history?.caveats ?? [])
+    }
+
+    private var replacedText: String {
+        guard let first = replaced.first else { return "" }
+        let values: String = Phrase.list(replaced.map { "demand.\($0.path) (\($0.value))" })
+        return " The history replaces your \(values); --set demand.\(first.path) wins over it."
     }
 
     /// Sentences, with a leading space, on the latency target if it is the first limit that is reached.
     private var latencyText: String {
         let hardLimits: [LimitForecast] = reachedLimits.filter { $0.limit.kind == .hard }
-        guard let first = hardLimits.first, first.limit.name == LimitUse.latencyName else { return "" }
+        guard let first = hardLimits.mostUrgent, first.limit.name == .latency else { return "" }
         var text: String = ""
         if !demand.expectations.isStated {
             text +=
@@ -65,7 +73,7 @@ struct CapacityHeadline {
                 + "the process that writes its snapshot or rewrites its AOF."
         }
         // The limit of the thread rests on the same estimate as the latency.
-        if let next = hardLimits.dropFirst().first(where: { $0.limit.name != LimitUse.threadName }) {
+        if let next = hardLimits.dropFirst().first(where: { $0.limit.name != .thread }) {
             text += " Whatever the latency is, \(finding(next))."
         }
         return text
@@ -84,7 +92,7 @@ struct CapacityHeadline {
     private var rangeText: String {
         let later = demand.largest(within: months)
         let growth = (later.reads.value + later.writes.value) / (demand.reads.value + demand.writes.value)
-        guard let range = plan.limits.first(where: { $0.limit.name == LimitUse.latencyName })?.factorInterval,
+        guard let range = plan.limits.first(where: { $0.limit.name == .latency })?.factorInterval,
             range.low < growth, growth < range.high
         else { return "" }
         return " The latency target may be met or missed: it holds up to between \(Phrase.factor(range.low)) and "
@@ -93,11 +101,7 @@ struct CapacityHeadline {
 
     private var answer: String {
         let hardLimits = reachedLimits.filter { $0.limit.kind == .hard }
-        // A thread that was measured at its limit is the cause of the latency.
-        let hasMeasuredCPU = demand.observed.servers.contains { $0.cores > 0 }
-        let busyThread = hardLimits.first { hasMeasuredCPU && $0.limit.name == LimitUse.threadName && $0.isExceeded }
-        let beginsWithLatency = hardLimits.first?.limit.name == LimitUse.latencyName
-        if let first = (beginsWithLatency ? busyThread : nil) ?? hardLimits.first {
+        if let first = hardLimits.mostUrgent {
             let more = reachedLimits.count > 1 ? " In all, \(reachedLimits.count) limits are reached." : ""
             let when = first.isExceeded ? peakText.map { " \($0)" } ?? "" : " \(period)"
             return "DOES NOT FIT\(when): \(sentence(first))\(more)"
@@ -119,7 +123,7 @@ struct CapacityHeadline {
 
     /// A sentence, with a leading space, on the first limit other than eviction; empty if no workload reaches it.
     private var firstLimitText: String {
-        guard let first = plan.limitsByDate.first(where: { $0.limit.kind != .eviction }), first.factor.isFinite else {
+        guard let first = plan.limits.mostUrgent, first.factor.isFinite else {
             return ""
         }
         return " First limit: \(sentence(first))"
@@ -136,10 +140,11 @@ struct CapacityHeadline {
 
         let atWorkload = "at \(Phrase.factor(forecast.factor)) times this workload"
         guard let monthsLeft = forecast.months else { return "\(limit.reached) \(atWorkload)" }
+        if monthsLeft > CapacityLimit.datedMonths { return "\(limit.reached) in more than 5 years, \(atWorkload)" }
         if let range = history?.dates(of: forecast), let date = demand.asOf?.adding(months: monthsLeft) {
             return "\(limit.reached) in \(date.monthAndYear) (\(range.text))"
         }
-        let date = demand.asOf.map { " (\($0.adding(months: monthsLeft)))" } ?? ""
+        let date = demand.asOf.map { " (\($0.adding(months: monthsLeft).monthAndYear))" } ?? ""
         let separator = growsAlike ? ", " : ", or "
         return "\(limit.reached) in \(Phrase.months(monthsLeft))\(date)\(separator)\(atWorkload)"
     }
@@ -190,7 +195,9 @@ struct CapacityHeadline {
             let allowed = "nothing is full \(months > 0 ? "within \(monthsText)" : "today")"
             return .init(id: id, cluster: plan.model.model.name, verdict: verdict, found: found, allowed: allowed)
         }
-        guard reachedLimits.isEmpty else { return reachedLimits.map { condition($0.limit.name, .failed, finding($0)) } }
+        guard reachedLimits.isEmpty else {
+            return reachedLimits.map { condition($0.limit.name.rawValue, .failed, finding($0)) }
+        }
         if let missing = missingWorkload { return [condition("full", .undecided, missing)] }
         guard unknownResources.isEmpty else { return [condition("full", .undecided, missingInputText)] }
         return [condition("full", .passed, "nothing is full." + assumptionsText)]

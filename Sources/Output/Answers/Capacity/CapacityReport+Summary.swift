@@ -10,7 +10,7 @@ import Wording
 extension CapacityReport {
     var summary: CapacitySummary {
         let requests: Double = demand.reads.value + demand.writes.value
-        let latency = plan.latencyByLoad.compactMap { factor, nanoseconds in
+        let latency = (plan.verdict.requests?.latencyByLoad ?? []).compactMap { factor, nanoseconds in
             (nanoseconds / 1e9).finite(decimals: 9).map {
                 CapacitySummary.LatencyPoint(requestsPerSecond: (factor * requests).rounded(decimals: 1), seconds: $0)
             }

@@ -5,6 +5,7 @@ import InputFields
 import ModelFile
 import Planning
 import Results
+import Sizing
 import Statistics
 import Studies
 import Survival
@@ -13,11 +14,9 @@ import Wording
 
 /// The result of `capacity`, before formatting.
 struct CapacityReport {
-    let plan: CapacityPlan
-    /// The requested time in months from now; 0 is today.
-    let months: Double
+    let headline: CapacityHeadline
     /// Nil without a workload, or if no number of shards is enough.
-    let sizing: Sizing?
+    let sizing: SizeTable?
     /// Nil without a workload.
     let purchase: Purchase?
     let modelPath: [String]
@@ -32,14 +31,18 @@ struct CapacityReport {
 
     var demand: Demand { plan.model.demand }
 
-    var headline: CapacityHeadline { CapacityHeadline(plan: plan, months: months) }
+    var plan: CapacityPlan { headline.plan }
+    /// The requested time in months from now; 0 is today.
+    var months: Double { headline.months }
 
     var resizing: Resizing? {
-        sizing.flatMap { Resizing($0, of: plan.model, evensSlots: purchase?.evensSlots == true) }
+        sizing.flatMap { Resizing($0, of: plan.model, evensSlots: purchase?.followed?.change.evensSlots == true) }
     }
 
     /// The names of the reached limits that no sizes lift.
-    var unsolved: [String] { purchase?.obstacles.map(\.name) ?? [] }
+    var unsolved: [String] {
+        if case .nothingHelps(let obstacles, _) = purchase { obstacles.map(\.name.rawValue) } else { [] }
+    }
 
     /// The breaking points: the workloads at which the cluster stops coping with each event.
     var eventLimits: [EventLimit] {
@@ -103,7 +106,7 @@ struct CapacityReport {
         func percent(_ fraction: Double) -> String { "\(Digits.shortest(fraction * 100, 1)) %" }
         let source = demand.purchasing.headroom == nil ? "the default of demand.headroom" : "demand.headroom"
         let margin =
-            purchase?.outcome == .needed ? "" : "The margin: \(percent(demand.headroom)) more workload (\(source)). "
+            purchase?.order != nil ? "" : "The margin: \(percent(demand.headroom)) more workload (\(source)). "
         let slowdown = ServerSizes.slowdown(demand.server)
         guard slowdown > 1 else {
             return
@@ -116,7 +119,7 @@ struct CapacityReport {
     /// Explains a wide range of the throughput, if the thread or the latency is near enough to its limit to matter.
     private var threadNote: String? {
         let later = demand.largest(within: months)
-        let isNear = plan.model.limits(later, .server).contains { $0.name == LimitUse.threadName && $0.ratio > 0.25 }
+        let isNear = plan.model.limits(later, .server).contains { $0.name == .thread && $0.ratio > 0.25 }
         guard isNear, !plan.model.hasMeasuredThread else { return nil }
         let cause =
             demand.source(of: "server.turnTime") == nil
@@ -186,7 +189,7 @@ struct CapacityReport {
     /// The sizes for today's workload, regardless of the requested time.
     var memoryNeeded: CapacityResult.MemoryNeeded? {
         guard let biggestServer = plan.now.max(by: { $0.largest.resident < $1.largest.resident }) else { return nil }
-        let todaysSizing = months > 0 ? Sizing(plan.model, limits: plan.limitsByDate, months: 0) : sizing
+        let todaysSizing = months > 0 ? SizeTable(plan.model, limits: plan.limits.byDate, months: 0) : sizing
         let fromFormulas = ServerSizes(plan.model, for: demand)
         return CapacityResult.MemoryNeeded(
             server: biggestServer.server.name, state: biggestServer.largest.state.rawValue,

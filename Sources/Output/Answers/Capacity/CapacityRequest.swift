@@ -10,6 +10,7 @@ package import Results
 import SavedText
 import Scenarios
 import Settings
+import Sizing
 import Studies
 import Survival
 package import SystemModel
@@ -44,18 +45,21 @@ package struct CapacityRequest {
         input.host.willSimulate(context: "It happened in capacity of \(input.name) with --seed \(options.seed).")
         let model = try Self.capacityModel(of: loaded)
         let plan = CapacityPlan(
-            model, seed: UInt64(options.seed), runCount: options.runCount, isBrief: isBrief,
+            model, seed: UInt64(options.seed), runCount: options.runCount, months: months, isBrief: isBrief,
             shouldStop: options.shouldStop)
-        let isDecided = CapacityHeadline(plan: plan, months: months).outcome != .unknown
-        let purchase = Purchase(plan, months: months, isDecided: isDecided, shouldStop: options.shouldStop) { words in
-            try read(adding: words, measured: measured).model
-        }
-        let sizing = purchase?.sizing
-        if purchase == nil { input.host.report("warning: no sizes: the workload is empty") }
+        let headline = CapacityHeadline(plan: plan, months: months, replaced: valuesReplacedByHistory(in: model.demand))
+        let isDecided = headline.outcome != .unknown
         let study =
             loaded.isTooLargeToSimulate || !simulatesEvents ? nil : events(of: loaded.model, within: plan.limits)
+        let purchase = Purchase.decide(
+            plan, months: months, isDecided: isDecided, events: study?.assessment, shouldStop: options.shouldStop
+        ) { words in
+            try read(adding: words, measured: measured).model
+        }
+        let sizing = purchase?.table(for: plan, months: months)
+        if purchase == nil { input.host.report("warning: no sizes: the workload is empty") }
         let report = CapacityReport(
-            plan: plan, months: months, sizing: sizing, purchase: purchase, modelPath: input.arguments,
+            headline: headline, sizing: sizing, purchase: purchase, modelPath: input.arguments,
             overrides: input.overrides,
             arguments: input.arguments + arguments + ["--runs", "\(options.runCount)", "--seed", "\(options.seed)"],
             inputs: loaded.inputFiles(scenario: nil), loaded: loaded,
@@ -70,7 +74,8 @@ package struct CapacityRequest {
         result.cache = CacheText(model, limits: plan.limits, months: months)?.summary
         let order = purchase.map {
             OrderText(
-                purchase: $0, isDecided: isDecided, start: model.demand.asOf ?? loaded.today,
+                purchase: $0, plan: plan, months: months, isDecided: isDecided,
+                start: model.demand.asOf ?? loaded.today,
                 failingEvents: report.failingEvents ?? [], breakingPoints: report.eventLimits)
         }
         if !input.host.isInterrupted { (result.order, result.cures) = (order?.order, order?.cures) }
@@ -80,8 +85,19 @@ package struct CapacityRequest {
         let resizing = report.resizing?.proposal(for: loaded)
         let patch = PlannedPatch(
             fixes: [resizing?.proposal].compactMap(\.self), reader: input.patchReader(of: loaded), input: input,
-            preview: .init(command: "capacity", options: arguments), omission: resizing?.omission)
+            preview: .init(command: "capacity", options: arguments), omission: resizing?.omission,
+            order: purchase?.followed.flatMap { OrderPlan($0, today: model, options) })
         return (Answer(result: result, patch: patch, isComplete: !input.host.isInterrupted), conditions)
+    }
+
+    /// The amounts that the user has written in a file, but that the history overrides.
+    private func valuesReplacedByHistory(in demand: Demand) -> [Environment.Provenance] {
+        guard let use = demand.historyUse, !use.values.isEmpty else { return [] }
+        var files: ModelInput = input.forReader
+        files.overrides = []
+        return ((try? ModelReader.read(files))?.demand?.provenance ?? []).filter {
+            use.values.contains($0.path) && [.guess, .statedMeasurement].contains(ValueOrigin($0.source))
+        }
     }
 
     /// - Throws: if the input has no workload that can be sized.
@@ -138,7 +154,7 @@ package struct CapacityRequest {
         }
         var measured = try measure(loaded.demand ?? DemandReader.read(overrides: []))
         let changesStorage = input.overrides.contains { $0.hasPrefix("storage=") }
-        if changesStorage, measured.demand.source(of: "server.fsyncTime") != "--set" {
+        if changesStorage, measured.demand.origin(of: "server.fsyncTime") != .option {
             measured.demand.server.fsyncTime = 0
         }
         // The measurement shows better which part of a history's memory is not keys.

@@ -47,7 +47,7 @@ extension CapacityReport {
     private func date(in months: Double) -> String? { demand.asOf.map { "\($0.adding(months: months))" } }
 
     /// The workload at the requested time, and the sizes that it needs.
-    private func future(_ sizing: Sizing) -> FutureCapacity {
+    private func future(_ sizing: SizeTable) -> FutureCapacity {
         func needed(_ resource: SizedResource) -> Double? { sizing[resource]?.needed }
         let futureDemand = demand.atNormalLoad.after(months: months)
         return FutureCapacity(
@@ -104,7 +104,7 @@ extension CapacityReport {
     private func limit(_ forecast: LimitForecast) -> CapacityLimit {
         let limit = forecast.limit
         return CapacityLimit(
-            name: limit.name, subject: limit.subject, consequence: limit.consequence,
+            name: limit.name.rawValue, subject: limit.subject, consequence: limit.consequence,
             kind: CapacityLimit.Kind(rawValue: limit.kind.rawValue) ?? .hard,
             unit: limit.unit.inResults, use: Numeral(limit.use, decimals: 6),
             capacity: Numeral(limit.capacity, decimals: 6),

@@ -1,5 +1,6 @@
 import Capacity
 import Results
+import Sizing
 import Statistics
 import SystemModel
 import Wording

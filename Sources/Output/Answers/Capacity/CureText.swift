@@ -5,6 +5,7 @@ import RedisCluster
 import Results
 import RolloutSimulation
 import Rollouts
+import Sizing
 import Statistics
 import Survival
 import SystemModel
@@ -37,13 +38,15 @@ struct CureText {
         let before = (today.sizes.serverMemory ?? serverMemory) * Double(model.shape.nodes)
         let months = option.months.map { ($0 * 10).rounded(.down) / 10 }
         var cure = CapacityCure(
-            id: option.change.id, shards: shards, serverMemory: serverMemory,
+            id: CapacityCure.Name(rawValue: option.change.id.rawValue) ?? .settings, shards: shards,
+            serverMemory: serverMemory,
             addedMemory: serverMemory * Double(today.servers(after: option.change)) - before,
             order: Phrase.list(actions),
             seconds: seconds.rounded(), risk: risk, months: months,
             date: option.months.flatMap { start?.adding(months: $0) }?.description)
         cure.set = option.change.words(for: today.model)
         cure.workers = workers
+        cure.changes = changes
         cure.headroomPercent = ((option.factor - 1) * 100).finite(decimals: 0)
         if option.isReadBack, option.model.model.zones.count > 1 { cure.holdsWithoutZone = zoneProblem == nil }
         if let cost = today.cost(after: option.change), let current = today.cost {
@@ -54,6 +57,45 @@ struct CureText {
     }
 
     // MARK: The change
+
+    private var changes: [ResourceSize] {
+        let resources: [SizedResource] = [.shards, .workers] + SizedResource.ofWorker + SizedResource.ofServer
+        return resources.compactMap { resource in
+            guard let size = change[resource] else { return nil }
+            var row = ResourceSize(
+                resource: resource.rawValue, name: SizeRows.name(of: resource, isBare: today.model.site.isBare),
+                unit: SizeRows.unit(of: resource), today: today.sizes[resource], needed: size, months: nil, date: nil,
+                reason: "")
+            if resource == .replicaBuffer, size <= today.model.directives.replicaBufferHard {
+                row.name += " (soft limit)"
+                row.today = today.model.directives.replicaBufferSoft
+            }
+            return row
+        }
+    }
+
+    /// Sentences on the events that are worse than today.
+    var regressions: [String] {
+        var sentences: [String] = []
+        var slower: [String] = []
+        var failing: [String] = []
+        for regression in option.regressions {
+            switch regression.effect {
+            case .stopsRecovering: failing.append(regression.kind.rawValue)
+            case .leavesPodPending: sentences.append("No option was found in which a drain leaves no pod Pending.")
+            case .slower(let before, let after):
+                slower.append(
+                    "\(regression.kind.rawValue) (\(Phrase.workingTime(before)) to \(Phrase.workingTime(after)))")
+            }
+        }
+        if !failing.isEmpty {
+            sentences.append(
+                "No harmless option was found: afterwards, the cluster may not recover from "
+                    + "\(Phrase.list(failing, "or")). "
+                    + "For the fix, run rehearse overview with the order's --set options.")
+        }
+        return sentences + (slower.isEmpty ? [] : ["It costs more downtime in \(Phrase.list(slower))."])
+    }
 
     /// "5 shards of 8Gi on 10 workers"
     var cluster: String {

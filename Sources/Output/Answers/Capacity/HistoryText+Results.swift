@@ -21,7 +21,7 @@ extension HistoryText {
         guard let dates = outlook.dates[limit.limit.name], let today = demand.asOf else { return nil }
         let (earliest, latest) = (today.adding(months: dates.earliest), dates.latest.map(today.adding(months:)))
         var text = dates.earliest > 0 ? earliest.monthAndYear : "now"
-        if let latest, let months = dates.latest, months <= 120 {
+        if let latest, let months = dates.latest, months <= CapacityLimit.datedMonths {
             let end = latest.monthAndYear
             if text == end {
                 text = "\(earliest) to \(latest)"
@@ -29,7 +29,7 @@ extension HistoryText {
                 text = "\(text.suffix(5) == end.suffix(5) ? String(text.dropLast(5)) : text) to \(end)"
             }
         } else {
-            text += " at the earliest, or not within 10 years"
+            text += " at the earliest, or not within 5 years"
         }
         return LimitDates(
             earliestMonths: dates.earliest.rounded(decimals: 3), latestMonths: dates.latest?.rounded(decimals: 3),
@@ -73,7 +73,7 @@ extension HistoryText {
             // A limit may depend on several amounts, so its line is where the forecast is on its date.
             let amounts = limit.months.flatMap { $0 > 0 ? demand.after(months: $0) : nil }
             let reached = value(amounts ?? demand.scaled(by: limit.factor))
-            return reached.isFinite ? .init(name: limit.limit.name, value: reached.rounded()) : nil
+            return reached.isFinite ? .init(name: limit.limit.name.rawValue, value: reached.rounded()) : nil
         }
         return Series(
             metric: metric, days: recorded.points.map { .init(date: $0.date.description, peak: $0.peak.rounded()) },

@@ -26,7 +26,7 @@ struct HitRateText {
         maxMemory = model.directives.maxMemory
         isAsMeasured = abs(maxMemory * Double(model.shardShares.count) / curve.memory - 1) < 0.001
         hasOtherWorkload =
-            model.demand.grows || ["keys", "reads", "writes"].contains { model.demand.source(of: $0) == "--set" }
+            model.demand.grows || ["keys", "reads", "writes"].contains { model.demand.origin(of: $0) == .option }
     }
 
     /// The sentence for a cache without a hit rate.

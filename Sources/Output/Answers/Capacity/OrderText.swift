@@ -1,5 +1,6 @@
 import Capacity
 import Results
+import Sizing
 import Statistics
 import Survival
 import SystemModel
@@ -8,6 +9,9 @@ import Wording
 /// Turns a `Purchase` into the order and the cures of a result.
 struct OrderText {
     let purchase: Purchase
+    let plan: CapacityPlan
+    /// The planning period, in months from now.
+    let months: Double
     /// False if the input does not show whether the cluster fits.
     let isDecided: Bool
     /// The day from which the months count; nil if it is not known.
@@ -18,49 +22,64 @@ struct OrderText {
 
     private static let secondsPerMonth = 30.436_875 * 86_400
 
-    private var demand: Demand { purchase.plan.model.demand }
-    private var worker: String { purchase.plan.model.site.isBare ? "host" : "worker" }
+    private var demand: Demand { plan.model.demand }
+    private var worker: String { plan.model.site.isBare ? "host" : "worker" }
+    private var today: SizeComparison { SizeComparison(plan.model) }
+    private var preventsEviction: Bool { purchase.order?.preventsEviction == true }
     private var leadTime: Double { demand.purchasing.leadTime }
     /// The months that the options are sized for.
     private var period: Double {
-        purchase.outcome == .needed ? purchase.months : max(purchase.months, Purchase.outlook)
+        if case .needed = purchase { months } else { max(months, Purchase.outlook) }
     }
 
     /// The months until today's cluster falls short. With a history, that is the early end of the range.
     private var earliestShortage: Double {
-        let dates = purchase.plan.history?.dates ?? [:]
-        let early = purchase.plan.limits.filter { limit in
-            (limit.limit.kind == .eviction) == purchase.preventsEviction && limit.months ?? .infinity <= period
+        let dates = plan.history?.dates ?? [:]
+        let early = plan.limits.filter { limit in
+            (limit.limit.kind == .eviction) == preventsEviction && limit.months ?? .infinity <= period
         }.compactMap { dates[$0.limit.name]?.earliest }
         // A simulated resync has delays that the formulas leave out, so it can fail sooner than they say.
         let failedResyncs = breakingPoints.filter {
-            !purchase.preventsEviction && ResyncFailure(rawValue: $0.cause) != nil
+            !preventsEviction && ResyncFailure(rawValue: $0.cause) != nil
         }
-        return (early + failedResyncs.compactMap(\.months)).reduce(purchase.monthsLeft ?? 0, min)
+        return (early + failedResyncs.compactMap(\.months)).reduce(purchase.order?.monthsLeft ?? 0, min)
     }
 
     private func text(of option: SizeOption) -> CureText {
-        CureText(option: option, today: purchase.today, amounts: demand.largest(within: period), start: start)
+        CureText(option: option, today: today, amounts: demand.largest(within: period), start: start)
     }
 
-    var cures: [CapacityCure]? { purchase.options.isEmpty ? nil : purchase.options.map { text(of: $0).cure } }
+    var cures: [CapacityCure]? { purchase.order?.options.map { text(of: $0).cure } }
 
     var order: CapacityOrder {
         var order = CapacityOrder(
-            outcome: purchase.outcome, summary: "", details: [], headroom: purchase.headroom, leadTime: leadTime)
-        order.monthlyCostToday = purchase.today.cost?.rounded(decimals: 2)
+            outcome: .nothingNeeded, summary: "", details: [], headroom: purchase.order?.headroom ?? demand.headroom,
+            leadTime: leadTime)
+        order.monthlyCostToday = today.cost?.rounded(decimals: 2)
         order.currency = demand.purchasing.prices.currency
-        if let first = purchase.options.first.map(text) {
+        switch purchase {
+        case .needed(let found), .later(let found):
+            order.outcome = if case .needed = purchase { .needed } else { .later }
+            let first: CureText = text(of: found.options[0])
             let cure = first.cure
             let due = max(0, earliestShortage - (cure.seconds + leadTime) / Self.secondsPerMonth)
             order.months = (due * 10).rounded(.down) / 10
             let date = start.map { CivilDate(days: $0.days + Int(due * Self.secondsPerMonth / 86_400)) }
             order.date = date?.description
             order.summary = sentences([instruction(cure, due: due, date: date), duration(cure), cost(cure)])
-            order.details = details(first, cure, isLate: due == 0)
-        } else if purchase.outcome == .nothingHelps {
-            order.summary = refusal
-        } else if let smaller = purchase.smaller.map(text) {
+            order.deferral = found.deferral.map { text(of: $0).cure }
+            let cautions: [String] =
+                first.regressions + [order.deferral.map(deferral)].compactMap(\.self) + cautions(first, cure)
+            order.cautions = cautions
+            order.details = cautions + details(first, cure, isLate: due == 0)
+        case .nothingHelps(let obstacles, _):
+            order.outcome = .nothingHelps
+            order.summary = refusal(obstacles)
+        case .unreadable:
+            order.outcome = .nothingHelps
+            order.summary = "No option could be checked, because --set can't resize this input."
+        case .nothingNeeded(let option?):
+            let smaller: CureText = text(of: option)
             var cure = smaller.cure
             cure.id = .smaller
             cure.order = "go to \(smaller.cluster)"
@@ -73,7 +92,7 @@ struct OrderText {
             ])
             order.details = [zone(smaller, cure), failover, workerSizes(smaller), "--patch lowers nothing."]
                 .compactMap(\.self)
-        } else {
+        case .nothingNeeded(nil), .noSizes:
             order.summary = noOrder
         }
         return order
@@ -85,18 +104,18 @@ struct OrderText {
 
     private var noOrder: String {
         guard isDecided else { return "No known limit calls for an order, but the input is incomplete." }
-        guard let left = purchase.monthsLeft, left <= period, !purchase.preventsEviction else {
+        guard case .noSizes(let left) = purchase else {
             return demand.grows ? "Nothing to buy for the next \(Phrase.months(period))." : "Nothing to buy."
         }
-        if left <= purchase.months { return "No limit is reached, but no sizes give the margin of demand.headroom." }
+        if left <= months { return "No limit is reached, but no sizes give the margin of demand.headroom." }
         return "Nothing to buy yet, but no sizes were found that last for \(Phrase.months(period))."
     }
 
     private func instruction(_ cure: CapacityCure, due: Double, date: CivilDate?) -> String {
         let days = Int(due * Self.secondsPerMonth / 86_400)
         let span = due >= 2 ? Phrase.months((due * 10).rounded(.down) / 10) : Phrase.count(days, "day")
-        let deadline = days < 1 ? nil : date.map { "by \($0.spelled)" } ?? "within \(span)"
-        if purchase.preventsEviction {
+        let deadline = days < 1 ? nil : date.map { "by \(due < 2 ? $0.spelled : $0.monthAndYear)" } ?? "within \(span)"
+        if preventsEviction {
             return "Nothing has to be bought. To keep all keys, \(cure.order) \(deadline ?? "now")."
         }
         let delivery = leadTime > 0 && deadline != nil ? " That leaves \(leadTimeText) for the delivery." : ""
@@ -112,7 +131,8 @@ struct OrderText {
         guard let months = cure.months else {
             return room(of: cure).map { "That leaves \($0)." }
         }
-        let subject = purchase.preventsEviction ? "That keeps them" : "The cluster then lasts"
+        let subject = preventsEviction ? "That keeps them" : "The cluster then lasts"
+        if months > CapacityLimit.datedMonths { return "\(subject) for more than 5 years." }
         guard let date = cure.date.flatMap({ CivilDate($0) }) else {
             return "\(subject) until \(Phrase.months(months)) from today."
         }
@@ -129,14 +149,16 @@ struct OrderText {
 
     private func cost(_ cure: CapacityCure) -> String? {
         guard let total = cure.monthlyCost, let added = cure.addedMonthlyCost else { return nil }
-        return demand.purchasing.prices.sentence(total: total, added: added)
+        let buysWorkers: Bool = cure.id == .largerWorkers || Double(cure.workers ?? 0) > today.sizes[.workers] ?? 0
+        let unpriced: String =
+            buysWorkers && !today.pricesWorkers ? " That omits the new \(worker)s, which have no price." : ""
+        return demand.purchasing.prices.sentence(total: total, added: added) + unpriced
     }
 
-    private var refusal: String {
+    private func refusal(_ obstacles: [LimitUse]) -> String {
         // A missed latency target follows from any other limit that stays.
-        let cause = purchase.obstacles.first { $0.name != LimitUse.latencyName }
-        guard let limit = cause ?? purchase.obstacles.first else {
-            if purchase.readError != nil { return "No option could be checked, because --set can't resize this input." }
+        let cause = obstacles.first { $0.name != .latency }
+        guard let limit = cause ?? obstacles.first else {
             return "No option was found that Rehearse can model. Split the workload over several clusters."
         }
         let isOfLoad = SizedResource(setting: limit) == .shards || SizedResource(setting: limit) == .workers
@@ -147,45 +169,56 @@ struct OrderText {
         }
         let remedy: String =
             switch limit.name {
-            case LimitUse.latencyName: "Look at slow commands, at the storage and appendfsync, or at the target itself."
-            case "command.nodeTimeout": "Shorten that command, or raise cluster-node-timeout above its time."
-            case "storage.bandwidth", "storage.commits": "Use faster storage, or a disk for each server."
-            case "storage.volume", "storage.disk": "Let the server rewrite its AOF."
+            case .latency: "Look at slow commands, at the storage and appendfsync, or at the target itself."
+            case .slowCommand: "Shorten that command, or raise cluster-node-timeout above its time."
+            case .storageBandwidth, .storageCommits: "Use faster storage, or a disk for each server."
+            case .volume, .disk: "Let the server rewrite its AOF."
             default: "Remove the cause, or split the workload."
             }
-        let state = limit.name == LimitUse.latencyName ? "is missed" : "stays over its limit"
+        let state = limit.name == .latency ? "is missed" : "stays over its limit"
         return "No sizes help: even with more shards, the \(limit.subject) \(state). \(remedy)"
     }
 
     // MARK: Details
 
+    private func deferral(_ cure: CapacityCure) -> String {
+        let step: String = "A free setting defers the order: \(cure.order)."
+        guard let months = cure.months else {
+            return "\(step) The cluster then fits\(room(of: cure).map { ", with \($0)" } ?? "")."
+        }
+        let gain: Double = months - (plan.limits.mostUrgent?.months ?? 0)
+        return "\(step) That gains \(Phrase.months(max(0.1, gain))), without a margin."
+    }
+
     private func details(_ text: CureText, _ cure: CapacityCure, isLate: Bool) -> [String] {
         var details: [String?] = [margin, zone(text, cure), failover, workerSizes(text)]
-        if let left = purchase.monthsLeft, earliestShortage < left {
+        if let left = purchase.order?.monthsLeft, earliestShortage < left {
             details.append(
                 "The date is for the early end of the forecast's range. Today's cluster is expected to last "
                     + "\(Phrase.months(left)).")
         }
-        if isLate, let left = purchase.monthsLeft, left > 0, left * Self.secondsPerMonth <= cure.seconds + leadTime {
+        if isLate, let left = purchase.order?.monthsLeft, left > 0,
+            left * Self.secondsPerMonth <= cure.seconds + leadTime
+        {
             details.append(
                 "The order is late: today's cluster lasts \(Phrase.months(left)), which is less than it takes.")
         } else if !isLate {
             let delivery = leadTime > 0 ? "" : ", and none for a delivery (demand.leadTime)"
             details.append("The date allows \(RolloutResult.time(cure.seconds)) for the change\(delivery).")
         }
+        return details.compactMap(\.self)
+    }
+
+    private func cautions(_ text: CureText, _ cure: CapacityCure) -> [String] {
+        var details: [String] = []
         let change = text.option.change.sizes
-        if change.contains(where: { $0.key != .replicaBuffer && $0.value < purchase.today.sizes[$0.key, default: 0] }) {
+        if change.contains(where: { $0.key != .replicaBuffer && $0.value < today.sizes[$0.key, default: 0] }) {
             details.append("Lower the sizes only after the slots have moved. --patch lowers nothing.")
         }
-        if let maxMemory = change[.maxMemory], maxMemory < purchase.today.sizes[.maxMemory, default: 0] {
+        if let maxMemory = change[.maxMemory], maxMemory < today.sizes[.maxMemory, default: 0] {
             details.append("With less memory, maxmemory falls too, so that a full server is not OOM-killed.")
         }
-        if change[.replicaBuffer] != nil || change[.backlog] != nil || change[.maxMemory] != nil, cure.id != .settings,
-            purchase.outcome == .needed, change[.shards] != nil || change[.memoryLimit] != nil
-        {
-            details.append("The table of sizes has the settings that go with it.")
-        }
-        if purchase.today.sizes[.workerMemory] == nil, cure.addedMemory > 0 {
+        if today.sizes[.workerMemory] == nil, cure.addedMemory > 0 {
             details.append("The sizes of the \(worker)s are unknown, so check that they have room for it.")
         }
         let hasOverhead = demand.observed.servers.contains { server in
@@ -197,7 +230,7 @@ struct OrderText {
         if !text.option.isReadBack {
             details.append("So many servers take too long to place, so the loss of a worker was not checked.")
         }
-        return details.compactMap(\.self)
+        return details
     }
 
     private var margin: String {
@@ -205,7 +238,7 @@ struct OrderText {
         let when = period > 0 ? " in \(Phrase.months(period))" : ""
         let basis = "After this order, there is room for \(peak)\(when), even with one \(worker) fewer"
         let percent = "\(Digits.shortest(demand.headroom * 100, 1)) %"
-        guard purchase.headroom == demand.headroom else {
+        guard purchase.order?.headroom == demand.headroom else {
             return "\(basis). No sizes add a margin of \(percent) to that."
         }
         let source = demand.purchasing.headroom == nil ? "the default of demand.headroom" : "demand.headroom"
@@ -229,12 +262,12 @@ struct OrderText {
 
     private func workerSizes(_ text: CureText) -> String? {
         let change: Sizes = text.option.change.sizes
-        guard !purchase.plan.model.site.isBare, change[.workerMemory] != nil || change[.workerCores] != nil else {
+        guard !plan.model.site.isBare, change[.workerMemory] != nil || change[.workerCores] != nil else {
             return nil
         }
-        let memory: Double? = change[.workerMemory] == nil ? nil : purchase.today.sizes[.workerMemory]
-        let today: String = memory.map { " (today \(KubernetesUnits.approximate($0)))" } ?? ""
-        return "A worker's allocatable size\(today) is what its pods can use, so the machine must be larger."
+        let memory: Double? = change[.workerMemory] == nil ? nil : today.sizes[.workerMemory]
+        let current: String = memory.map { " (today \(KubernetesUnits.approximate($0)))" } ?? ""
+        return "A worker's allocatable size\(current) is what its pods can use, so the machine must be larger."
     }
 }
 

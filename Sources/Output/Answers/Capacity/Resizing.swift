@@ -4,10 +4,11 @@ import PatchFolders
 import Planning
 import Results
 import Runbook
+import Sizing
 import SystemModel
 import Wording
 
-/// The change that raises each resource that is too small to the size that `Sizing` recommends. It lowers none.
+/// The change that raises each resource that is too small to the size that `SizeTable` recommends. It lowers none.
 struct Resizing {
     private let model: CapacityModel
     /// The resources to raise, with their current and needed sizes.
@@ -17,7 +18,7 @@ struct Resizing {
     private static let mebibyte: Double = 1024 * 1024
 
     /// Nil if nothing has to change.
-    init?(_ sizing: Sizing, of model: CapacityModel, evensSlots: Bool = false) {
+    init?(_ sizing: SizeTable, of model: CapacityModel, evensSlots: Bool = false) {
         self.model = model
         self.evensSlots = evensSlots
         // A pod without a request is evicted first. An unset limit or maxmemory stays unset, because the workload is
@@ -38,13 +39,13 @@ struct Resizing {
         // A margin of 5 % covers the small delays of a simulated resync, which the formulas leave out.
         let demand = baseDemand.scaled(by: 1.05)
         let model = CapacityModel(cluster, directives: workload.directives, volumeBytes: nil, demand: demand)
-        var limitNames = ["resync.buffer"]
-        if !workloadModel.isSizedByMemoryLimit { limitNames.append("memory.limit") }
+        var limitNames: [LimitUse.Name] = [.resyncBuffer]
+        if !workloadModel.isSizedByMemoryLimit { limitNames.append(.memoryLimit) }
         let isShort = model.limits(demand, .server).contains { $0.isViolated && limitNames.contains($0.name) }
         guard isShort || model.limits(baseDemand, .server).worstViolation?.isFatal == true else { return nil }
         let largest = max(SizeBounds.serverMemory, model.site.memoryLimit ?? 0, model.site.memoryRequest ?? 0)
         guard model.uses(demand).allSatisfy({ $0.thread <= 1 && $0.largest.resident <= largest }) else { return nil }
-        self.init(Sizing(model, limits: [], months: 0), of: model)
+        self.init(SizeTable(model, limits: [], months: 0), of: model)
         var resources: [SizedResource] = []
         // A dataset that is assumed to fill a limit would grow with it.
         if !workloadModel.isSizedByMemoryLimit { resources += [.memoryRequest, .memoryLimit] }

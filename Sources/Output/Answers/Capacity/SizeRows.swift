@@ -6,12 +6,11 @@ import Wording
 
 /// A sizing as rows of a result: names, units and reasons.
 struct SizeRows {
-    let sizing: Sizing
+    let sizing: SizeTable
     let model: CapacityModel
 
     /// True if the servers run on plain hosts, without Kubernetes.
     private var isBare: Bool { model.site.isBare }
-    private var worker: String { isBare ? "host" : "worker" }
     private var server: String { isBare ? "server" : "pod" }
     private var needsMoreShards: Bool { sizing[.shards]?.isShort == true }
 
@@ -23,15 +22,17 @@ struct SizeRows {
         sizing.sizes.map { size in
             let months = size.limits.first?.months
             return ResourceSize(
-                resource: size.resource.rawValue, name: name(of: size.resource), unit: Self.unit(of: size.resource),
+                resource: size.resource.rawValue, name: Self.name(of: size.resource, isBare: isBare),
+                unit: Self.unit(of: size.resource),
                 today: size.today, needed: size.needed, months: months?.finite(decimals: 3),
                 date: months.flatMap { months in model.demand.asOf.map { "\($0.adding(months: months))" } },
                 reason: reason(for: size))
         }
     }
 
-    func name(of resource: SizedResource) -> String {
-        switch resource {
+    static func name(of resource: SizedResource, isBare: Bool) -> String {
+        let worker: String = isBare ? "host" : "worker"
+        return switch resource {
         case .memoryRequest: "memory request"
         case .memoryLimit: isBare ? "memory per server" : "memory limit"
         case .maxMemory, .backlog, .maxClients, .shards: resource.rawValue
@@ -46,7 +47,7 @@ struct SizeRows {
         }
     }
 
-    private static func unit(of resource: SizedResource) -> ResourceSize.Unit {
+    static func unit(of resource: SizedResource) -> ResourceSize.Unit {
         switch resource {
         case .cpuRequest, .cpuLimit, .workerCores: .cores
         case .maxClients, .shards, .workers: .count
@@ -55,7 +56,7 @@ struct SizeRows {
     }
 
     /// The text of the table's "reason" column. A size without a special cause is explained by its usual purpose.
-    private func reason(for size: Sizing.Size) -> String {
+    private func reason(for size: SizeTable.Size) -> String {
         let purpose = purpose(of: size.resource)
         let isReached = size.limits.contains { $0.isReached(within: sizing.months) }
         if size.isShort {

@@ -10,6 +10,7 @@ import Requests
 import Results
 import Runbook
 import Scenarios
+import Sizing
 import Survival
 import SystemModel
 import Wording
@@ -22,6 +23,8 @@ struct NewCluster {
     private let settings: DesignSettings
     private let writer: DesignWriter
     private let goalGate: GoalGate
+    /// The goal as the user gave it, without the limits of `withLimits`.
+    private let statedGoal: GoalGate
 
     /// A design that is still undecided after this many runs is rejected: the user's own gate would seldom pass it.
     private static let maxRuns = 600
@@ -38,11 +41,23 @@ struct NewCluster {
             throw UsageError("--goal: a new cluster needs Redis 5 or later, or Valkey")
         }
         var gate = gate
+        statedGoal = gate
+        if settings.fixed.nodeTimeout == nil {
+            gate = GoalGate(try Self.withLimits(gate.gate).accepting(request.accepted), request.options)
+        }
         gate.maxRuns = Self.maxRuns
         self.request = request
         self.settings = settings
         goalGate = gate
         writer = DesignWriter(form: form, settings: settings, gate: gate.gate, months: request.months)
+    }
+
+    /// A failure's default limit is three node timeouts, so it would tighten with each shorter one that the search
+    /// tries. A failure without a stated limit gets that of the longest timeout instead.
+    private static func withLimits(_ gate: Gate) throws -> Gate {
+        let seconds: Int64 = 3 * DesignSpace.defaultTimeouts[0] / 1000
+        let texts: [String] = gate.texts.map { FaultKind(rawValue: $0)?.isPlanned == false ? "\($0):\(seconds)s" : $0 }
+        return try Gate(texts.joined(separator: ","), file: nil, option: "--goal")
     }
 
     /// The workload at the requested time, and at its peak.
@@ -51,7 +66,8 @@ struct NewCluster {
     func answer() throws -> GoalOutput {
         let sample = writer.form.sample
         let space = DesignSpace(
-            like: sample.model, directives: try sample.sizingDirectives(), demand: demand, fixed: settings.fixed)
+            like: sample.model, directives: try sample.sizingDirectives(), demand: demand, fixed: settings.fixed,
+            latency: LatencyCheck(seed: goalGate.seed))
         if space.designs.isEmpty, space.tooSmall.isEmpty {
             throw UsageError(
                 "--goal: no layout matches these numbers. The worker count must be a multiple of the zone count or "
@@ -62,11 +78,11 @@ struct NewCluster {
         defer { evaluator.bar?.clear() }
         let goal = Goal(events: goalGate.gate.conditions.map { ($0.kind, $0.limit) })
         var search = DesignSearch(space, goal: goal)
-        var answer = GoalOutput(goalGate)
+        var answer = GoalOutput(statedGoal)
         do { try search.run(judge: &evaluator) } catch is Interrupted { answer.result.interrupted = true }
         answer.result.header.platform = .kubernetes
         answer.result.rejected = search.rejections.filter { $0 != search.obstacle }.map { .init($0) }
-        answer.result.notes = [workloadNote]
+        answer.result.notes = [workloadNote] + [assumptionsNote].compactMap(\.self)
         if let best = evaluator.proofs.first {
             describe(best, safer: evaluator.proofs.dropFirst().first, in: &answer)
             let claim = search.skipped > 0 ? "found" : "that meets the goal"
@@ -168,6 +184,29 @@ struct NewCluster {
             + "\(writer.form.sample.model.engine.rawValue). Latencies and failure rates are estimates."
     }
 
+    /// The defaults that could change the design, each with the option that replaces it.
+    private var assumptionsNote: String? {
+        let target: Demand.Expectations = demand.expectations
+        let defaults: [(applies: Bool, text: String)] = [
+            (request.isDefault, "it must survive the loss of a worker (--goal lose-zone)"),
+            (
+                demand.provenance.contains { $0.path == "values" && ValueOrigin($0.source) == .omitted },
+                "values are strings of 100 B (--set value-size=1KB)"
+            ),
+            (settings.splitsTraffic, "20 % of the requests are writes (--set reads=9k --set writes=1k)"),
+            (demand.requests == 0, "there are no requests (--set traffic=10k)"),
+            (demand.requests > 0 && demand.peak.factor == 1, "this is the peak (--set peak=2x)"),
+            (request.later == nil, "nothing grows (--in 12months --set growth=5%/month)"),
+            (
+                demand.requests > 0 && !target.isStated,
+                "a p99 latency of \(Phrase.duration(target.latency * 1e9)) is enough "
+                    + "(--set demand.expect.latency.p99=2ms)"
+            ),
+        ]
+        let clauses: [String] = defaults.filter(\.applies).map(\.text)
+        return clauses.isEmpty ? nil : "Assumed: \(clauses.joined(separator: "; "))."
+    }
+
     /// The inputs and assumptions of the result. `written` has the best design's files, if there is such a design.
     private func provenance(_ written: DesignWriter.Written?) -> ResultProvenance {
         var arguments: [String] = []
@@ -216,12 +255,24 @@ private struct FileEvaluator: DesignEvaluator {
 
     mutating func screen(_ design: ClusterDesign) throws -> Shortfall? {
         let model = try files(of: design).loaded.model
-        return try gate.screen(model)
+        return try Self.shortage(of: model, seed: gate.seed) ?? gate.screen(model)
+    }
+
+    /// The limit for which `capacity --fail-on full` would reject the files.
+    private static func shortage(of model: SystemModel, seed: UInt64) -> Shortfall? {
+        guard let capacity = CapacityModel(model) else { return nil }
+        // `DesignSpace` has judged the latency, on which the replicas have an effect only if they serve reads.
+        let limits: [LimitForecast] =
+            capacity.demand.replicaReads > 0
+            ? CapacityVerdict(capacity, seed: seed, effort: .quick).limits : LimitForecast.all(of: capacity)
+        guard let first = limits.mostUrgent, first.isExceeded else { return nil }
+        return Shortfall(condition: "its workload", finding: first.limit.shortage, cause: .other, isUndecided: false)
     }
 
     mutating func prove(_ design: ClusterDesign) throws -> Shortfall? {
-        screened = design
         let written = try files(of: design)
+        if let shortage = Self.shortage(of: written.loaded.model, seed: gate.seed) { return shortage }
+        screened = design
         let judgement = try gate.prove(written.loaded.model, policy: written.policy)
         if judgement.shortfall == nil { proofs.append(Proof(design: design, written: written, judgement: judgement)) }
         screened = nil

@@ -5,7 +5,7 @@ import Wording
 /// The limits and breaking points that differ between two versions of a cluster by more than 10 %.
 extension DiffResult.Size {
     static func all(from old: DiffSide, to new: DiffSide) -> [Self] {
-        let limits = old.loaded == nil ? [] : new.limits.map(\.limit)
+        let limits = old.loaded == nil ? [] : new.limits.ofFormulas.map(\.limit)
         var sizes: [Self] = limits.compactMap { limit in
             Self(from: old.limits.first { $0.limit.name == limit.name }?.limit, to: limit)
         }
@@ -28,7 +28,7 @@ extension DiffResult.Size {
         let direction: DiffResult.Change.Direction = after > before ? .worse : .better
         let exceedsHardLimit = new.kind == .hard && max(before, after) > 1
         self.init(
-            id: new.name, words: new.subject, before: old.map(text) ?? "no limit", after: text(new),
+            id: new.name.rawValue, words: new.subject, before: old.map(text) ?? "no limit", after: text(new),
             verdict: exceedsHardLimit ? direction : nil)
     }
 

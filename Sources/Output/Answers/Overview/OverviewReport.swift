@@ -23,8 +23,8 @@ import Wording
 struct OverviewReport {
     @Indirect private(set) var loaded: LoadedModel
     let envelope: ResultEnvelope
-    /// Empty if no workload is given.
-    let limits: [LimitForecast]
+    /// Nil if no workload is given.
+    let capacity: CapacityVerdict?
     var study: OverviewStudy
     /// The recovery of each client library after a master hangs.
     var applications: [ClusterOverview.Application] = []
@@ -66,6 +66,7 @@ struct OverviewReport {
             + [clientCondition].compactMap(\.self)
     }
 
+    var limits: [LimitForecast] { capacity?.limits ?? [] }
     private var model: SystemModel { loaded.model }
     private var state: ClusterState { study.assessment.state }
     var headline: OverviewHeadline {
@@ -284,7 +285,7 @@ struct OverviewReport {
         guard let workload = model.workload else { return "the dataset takes only the stated times (set demand.keys)" }
         if workload.isSizeKnown {
             let source = workload.demand.provenance.first { $0.path == "writes" }?.source
-            let isLight = model.environment.load <= SystemModel.defaultLoad && source != "--set"
+            let isLight = model.environment.load <= SystemModel.defaultLoad && ValueOrigin(source) != .option
             guard isLight else { return nil }
             return "each shard takes \(Phrase.amount(model.environment.load)) writes a second (--set demand.writes)"
         }
@@ -338,10 +339,10 @@ extension ClusterOverview.Growth {
     }
 
     /// The label of `watch`'s metric. It names no server, so that a series survives changes of roles.
-    private static func resource(ofLimit id: String) -> String {
-        let byID = ["cpu.thread": "thread", "resync.buffer": "buffer", "storage.bandwidth": "network"]
+    private static func resource(ofLimit id: LimitUse.Name) -> String {
+        let byID: [LimitUse.Name: String] = [.thread: "thread", .resyncBuffer: "buffer", .storageBandwidth: "network"]
         let byGroup = ["memory": "memory", "storage": "disk", "cpu": "cpu", "network": "network"]
-        return byID[id] ?? byGroup[String(id.prefix { $0 != "." })] ?? "other"
+        return byID[id] ?? byGroup[String(id.rawValue.prefix { $0 != "." })] ?? "other"
     }
 }
 

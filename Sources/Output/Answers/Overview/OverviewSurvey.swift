@@ -1,4 +1,5 @@
 import Assessment
+import Capacity
 import ModelFile
 import Planning
 package import Requests
@@ -125,13 +126,13 @@ package struct OverviewSurvey: Sendable {
         // Show the verdicts that need no simulation while the user waits for the rest.
         let earlyVerdictLines = { EarlyVerdicts.lines(state, name: loaded.model.name, estimate: estimate) }
         options.progressHost.show(.firstVerdicts(lines: earlyVerdictLines, isSlow: size.isHuge))
-        let limits = loaded.capacityLimits
+        let capacity: CapacityVerdict? = loaded.capacityVerdict(seed: UInt64(options.seed))
         let envelope = ResultEnvelope(
             "overview", arguments: options.input.arguments, loaded: loaded, scenario: nil, settings: overrides)
         return options.study(total: nil) { effort in
             var report = OverviewReport(
-                loaded: loaded, envelope: envelope, limits: limits,
-                study: OverviewStudy(Assessment(state, effort).using(limits)))
+                loaded: loaded, envelope: envelope, capacity: capacity,
+                study: OverviewStudy(Assessment(state, effort).using(capacity?.limits.ofFormulas ?? [])))
             report.accepted = request.accepted
             report.acceptedLostKeys = gate.acceptedLostKeys
             report.command = CommandText.followUp("overview", options.input.arguments + gateArguments, overrides)

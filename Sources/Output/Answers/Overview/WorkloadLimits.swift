@@ -5,10 +5,10 @@ import Results
 import SystemModel
 
 extension LoadedModel {
-    /// Empty if no workload is given.
-    var capacityLimits: [LimitForecast] {
-        guard model.workload?.isSizeKnown == true else { return [] }
-        return CapacityModel(model).map { LimitForecast.all(of: $0) } ?? []
+    /// Nil if no workload is given.
+    func capacityVerdict(seed: UInt64) -> CapacityVerdict? {
+        guard model.workload?.isSizeKnown == true else { return nil }
+        return CapacityModel(model).map { CapacityVerdict($0, seed: seed, effort: .quick) }
     }
 
     /// Describes the hard limits that this model exceeds, unless the other one exceeds them within 10 % as much.
@@ -29,7 +29,7 @@ extension LoadedModel {
         let isSizeAssumed = fullest != nil
         if isSizeAssumed, model.conf.appendOnly == other.model.conf.appendOnly { return [] }
         let exceeded = limits(of: self).filter { limit in
-            limit.isViolated && (!isSizeAssumed || limit.name == "storage.volume")
+            limit.isViolated && (!isSizeAssumed || limit.name == .volume)
         }
         guard !exceeded.isEmpty else { return [] }
         let before = limits(of: other)
@@ -63,14 +63,6 @@ extension Overload {
 }
 
 extension [LimitForecast] {
-    /// The nearest first. A cache is meant to reach its `maxmemory`, so that is left out.
-    private var ordered: [LimitForecast] { filter { $0.limit.kind != .eviction }.sorted { $0.factor < $1.factor } }
-
-    /// The few limits that growth reaches first.
-    var nearest: [LimitForecast] { Array(ordered.filter(\.factor.isFinite).prefix(5)) }
-
-    /// An enforced limit that is already exceeded, or else the nearest one.
-    var mostUrgent: LimitForecast? {
-        ordered.first { $0.isExceeded && $0.limit.kind == .hard } ?? ordered.first
-    }
+    /// The few limits that growth reaches first. A cache is meant to reach its `maxmemory`, so that is left out.
+    var nearest: [LimitForecast] { Array(byDate.filter { $0.limit.kind != .eviction && $0.factor.isFinite }.prefix(5)) }
 }

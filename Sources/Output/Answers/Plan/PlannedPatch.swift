@@ -6,6 +6,7 @@ import Patching
 import Planning
 import Requests
 import Rollouts
+import SafeChanges
 import SavedText
 import Settings
 import SystemModel
@@ -30,6 +31,8 @@ package struct PlannedPatch {
     var acceptance: [String] = []
     /// A sentence about a part that the plan leaves to the user.
     var omission: String?
+    /// The plan that takes the place of the fixes, if it can be made.
+    var order: OrderPlan?
 
     package var isEmpty: Bool { fixes.isEmpty }
 
@@ -46,9 +49,15 @@ package struct PlannedPatch {
                 "--patch writes nothing, because --set changes the objects or the workers, and the plan would not "
                     + "fit the real cluster: make that change first, for example with rehearse what-if --patch")
         }
+        var remarks: [String] = []
+        do {
+            if let order { return try order.write(to: folder) }
+        } catch let refusal as NoSafeWay {
+            remarks = ["No single plan carries out the whole order: \(refusal.reason)."]
+        }
         let patch = contents(of: folder)
         try PatchFolder(path: folder).write(patch.files)
-        return patch.summary
+        return remarks + patch.summary
     }
 
     /// The files of the folder, and the lines that describe them. This simulates the rollout, unless its cost is

@@ -35,9 +35,11 @@ struct LoadFigures {
         let traffic = model.workload.map { $0.demand.reads.value + $0.demand.writes.value } ?? 0
         let capacity = traffic > 0 ? CapacityModel(model) : nil
         isSizeKnown = model.workload?.isSizeKnown == true
-        requests = capacity.flatMap {
-            RequestForecast($0, seed: side.report.study.assessment.effort.seed, near: today?.requests)
-        }
+        requests =
+            side.report.capacity?.requests
+            ?? capacity.flatMap {
+                RequestForecast($0, seed: side.report.study.assessment.effort.seed, near: today?.requests)
+            }
         roundTrip = 2 * model.environment.network.betweenHosts.quantile(0.5) / 1e9
         target = model.workload?.demand.expectations ?? Demand.Expectations()
         eviction = side.report.limits.first { $0.limit.kind == .eviction }
@@ -62,17 +64,6 @@ struct LoadFigures {
         let nfs: Environment.NFS = environment.nfs
         let waitsForDisk: Bool = nfs.export == .sync && nfs.commit.quantile(0.99) > nfs.rtt.quantile(0.99)
         return environment.keyIfEstimated(waitsForDisk ? "nfs.commit" : "nfs.rtt")
-    }
-
-    /// The side with the latency target as its first limit, if `capacity` would name that one. The overview knows only
-    /// the limits that formulas compute.
-    func addingLatencyLimit(to side: DiffSide) -> DiffSide {
-        guard let latency = requests?.limit, let first = side.limits.mostUrgent, !first.isExceeded,
-            (latency.months ?? .infinity, latency.factor) < (first.months ?? .infinity, first.factor)
-        else { return side }
-        var side = side
-        side.overview.growth = ClusterOverview.Growth(latency)
-        return side
     }
 
     /// The row of the first limit has no direction if that is the latency target on both sides, and the search is too

@@ -64,7 +64,11 @@ package enum WhatIfFolder {
     }
 
     /// Edits the manifests or values in memory, and plans that change as `diff --patch` would.
-    private static func changeFolder(of draft: InputDraft, vouched: [String: String], _ options: StudyOptions) throws
+    ///
+    /// - Parameter hardware: the workers and volumes that the user provides first.
+    static func changeFolder(
+        of draft: InputDraft, vouched: [String: String], hardware: OrderedHardware? = nil, _ options: StudyOptions
+    ) throws
         -> ChangeFolder
     {
         guard !draft.fileChange.isEmpty else { throw NoSafeWay("no manifest changes") }
@@ -97,19 +101,27 @@ package enum WhatIfFolder {
             throw NoSafeWay("a plan needs a dump of the running cluster, and a change of its objects")
         }
 
-        change.reader = AlternativeReader.read(_:)
+        change.reader = { input throws(ModelError) in
+            let loaded: LoadedModel = try AlternativeReader.read(input)
+            return hardware.map { loaded.replacingModel(by: $0.added(to: loaded.model)) } ?? loaded
+        }
         // The alternative's settings are left out, because the edited files must have the effect by themselves. The
         // exception is `engine`, which environment.yaml may still set to the old version.
         let mergedOverrides = AlternativeReader.merging(options.input.absoluteOverrides, with: draft.overrides)
         let userOverrides = mergedOverrides.dropLast(draft.overrides.count)
-        let after = try change.after(overrides: userOverrides + draft.overrides.filter { $0.hasPrefix("engine=") })
+        let overrides: [String] = userOverrides + draft.overrides.filter { $0.hasPrefix("engine=") }
+        // environment.yaml may also state the number of shards that an order changes.
+        let shape: [String] = draft.overrides.filter { hardware != nil && $0.hasPrefix("cluster.") }
+        let after: LoadedModel =
+            try (try? change.after(overrides: overrides)) ?? change.after(overrides: overrides + shape)
         var fields = FieldAccount(from: draft.today, to: after, change: change, renderings: renderings)
         fields.vouched = vouched
         guard let study = MergeStudy(from: draft.today, to: after.withDataset, fields: fields) else {
             throw NoSafeWay("no server changes")
         }
         return try ChangeFolder(
-            study, change, chart: chart, sides: [editedName], shards: draft.newShape?.masters, options)
+            study, change, chart: chart, sides: [editedName], shards: draft.newShape?.masters,
+            preparation: hardware?.steps ?? [], options)
     }
 
     private static func manifests(for draft: InputDraft, files: inout InputFiles) throws -> String {

@@ -269,14 +269,7 @@ package struct WhatIfSurvey {
     ) -> (load: LoadFigures?, diff: ClusterDiff) {
         let hasChange: Bool = !description.label.isEmpty
         let load: LoadFigures? = hasChange ? LoadFigures(results, near: tradeOffs.load) : nil
-        var old = tradeOffs.today.diffSide
-        var new = results.diffSide
-        // An answer about some events of today's cluster shows no limit.
-        if hasChange || description.events.isEmpty {
-            old = tradeOffs.load.addingLatencyLimit(to: old)
-            new = (load ?? tradeOffs.load).addingLatencyLimit(to: new)
-        }
-        return (load, ClusterDiff(from: old, to: new, gate: gate))
+        return (load, ClusterDiff(from: tradeOffs.today.diffSide, to: results.diffSide, gate: gate))
     }
 
     /// Compares the simulated `results` of an alternative with today's, which are in `tradeOffs.today`.

@@ -55,6 +55,7 @@ struct GrowthChart {
         let top: Double = 1.4 * curves.map { $0.line(\.use)[0].y }.reduce(1, max)
         var chart = LineChart(title: "Use over time", end: Chart.Point(span, top))
         chart.lines = shown.map { curve, ink in (ink, curve.line(\.use)) }
+        chart.axisLabel = "Use, as a percentage of the limit"
         chart.hasLabelsOutside = true
         chart.band = first.line(\.low) + first.line(\.high).reversed()
         chart.horizontalRules = [LineChart.Mark(at: 1, text: "limit 100\u{A0}%", tone: .down)]

@@ -39,6 +39,7 @@ struct HistoryChart {
         let span: Double = now + (series.forecast.last?.months ?? 0.1 * now)
         var chart = LineChart(title: title, end: Chart.Point(span, top))
         chart.lines = [(.navy, days.map { Chart.Point(position($0.date), $0.peak) }), (.first, line(\.peak))]
+        chart.axisLabel = "\(series.metric.rawValue.capitalizedFirst) of all shards together, from 0 to \(text(top))"
         chart.band = line(\.low) + line(\.high).reversed()
         chart.horizontalRules = rules(below: top)
         chart.verticalRules = [LineChart.Mark(at: now, text: "today")]
@@ -46,7 +47,8 @@ struct HistoryChart {
         let legend: [(Chart.Ink, String)] = [(.navy, "daily peak"), (.first, "forecast")]
         let band = series.forecast.isEmpty ? "The growth is unknown." : "The band is the forecast's range."
         return chart.markup + Markup.legend(series.forecast.isEmpty ? [legend[0]] : legend)
-            + Markup.note("The whole cluster. \(band) A line marks the total at which a limit is reached.")
+            + Markup.note(
+                "The whole cluster. \(band) A line marks the total at which the fullest server reaches a limit.")
     }
 
     /// The lowest limits whose labels don't overlap, or a line for the scale if no limit is near.
@@ -59,7 +61,10 @@ struct HistoryChart {
             let name = details.subject.split(separator: " of ").first ?? ""
             let place = limit.name.contains(".worker") ? "a worker's " : ""
             let loss = limit.name.hasSuffix("Lost") ? " after a loss" : ""
-            let label = "\(place)\(name)\(loss), \(text(limit.value))"
+            let own: String =
+                details.unit == .bytes
+                ? details.capacity.map { " of \(KubernetesUnits.bytes($0.value)) each" } ?? "" : ""
+            let label = "\(place)\(name)\(own)\(loss): \(text(limit.value)) in all"
             rules.append(LineChart.Mark(at: limit.value, text: label, tone: details.kind == .hard ? .down : .unknown))
         }
         guard rules.isEmpty, let peak = series.days.map(\.peak).max() else { return rules }

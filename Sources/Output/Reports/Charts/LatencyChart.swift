@@ -29,6 +29,7 @@ struct LatencyChart {
         let end: Double = 1.15 * max(peakLoad, laterLoad ?? 0, highestLoad ?? 0)
         var chart = LineChart(title: "Latency against traffic", end: Chart.Point(end, 1.6 * goal))
         chart.lines = [(.first, points.map { Chart.Point($0.requestsPerSecond, $0.seconds) })]
+        chart.axisLabel = "Latency of the busiest master"
         chart.hasLabelsOutside = true
         chart.exceededFrom = highestLoad
         chart.horizontalRules = [

@@ -13,6 +13,8 @@ struct LineChart {
     var title: String
     /// The values at the right edge and at the top edge.
     var end: Chart.Point
+    /// The quantity on the y axis.
+    var axisLabel: String?
     var lines: [(ink: Chart.Ink, points: [Chart.Point])] = []
     /// The outline of a faint area.
     var band: [Chart.Point] = []
@@ -41,7 +43,9 @@ struct LineChart {
             "<div class=\"plot\" style=\"margin-top:\(Self.height(ofRows: rules.count))\">\(parts.joined())</div>"
         return Markup.element(
             "div", class: hasLabelsOutside ? "lines inset" : "lines",
-            [plot, Markup.element("div", class: "axis", labels)])
+            (axisLabel.map { [Markup.text("small", "↑ \($0)")] } ?? []) + [
+                plot, Markup.element("div", class: "axis", labels),
+            ])
     }
 
     private var drawing: String {

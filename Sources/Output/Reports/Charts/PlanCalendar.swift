@@ -27,6 +27,9 @@ struct PlanCalendar {
         return Self.text(from.adding(months: months), withDay: months < 2, isShort: isShort)
     }
 
+    /// `June 2027` for `2027-06-14`.
+    static func month(of date: String) -> String? { CivilDate(date).map { text($0, withDay: false, isShort: false) } }
+
     /// Nil without a first day, or if the text is no date.
     func months(until date: String) -> Double? {
         start.flatMap { start in CivilDate(date).map { Double($0.days - start.days) / Self.daysPerMonth } }
@@ -35,15 +38,20 @@ struct PlanCalendar {
     /// `now`, `in June 2027`, `on 14 January 2027` or `in 5.5 months`.
     func when(_ months: Double) -> String {
         guard months > 0 else { return "now" }
+        if months > CapacityLimit.datedMonths { return "in more than 5 years" }
         return date(months).map { "\(months < 2 ? "on" : "in") \($0)" } ?? "in \(Phrase.months(months))"
     }
 
     /// `until June 2027`, or `for 5.5 months`.
-    func until(_ months: Double) -> String { date(months).map { "until \($0)" } ?? "for \(Phrase.months(months))" }
+    func until(_ months: Double) -> String {
+        if months > CapacityLimit.datedMonths { return "for more than 5 years" }
+        return date(months).map { "until \($0)" } ?? "for \(Phrase.months(months))"
+    }
 
     /// A short label: `Now`, `Jun 2027` or `5.5 months`.
     func label(_ months: Double) -> String {
-        months > 0 ? date(months, isShort: true) ?? Phrase.months(months) : "Now"
+        if months > CapacityLimit.datedMonths { return "Over 5 years" }
+        return months > 0 ? date(months, isShort: true) ?? Phrase.months(months) : "Now"
     }
 
     /// At most five ticks of a time axis, each on the first day of a month.

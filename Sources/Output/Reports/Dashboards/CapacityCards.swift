@@ -27,7 +27,9 @@ struct CapacityCards {
             // The order's details say whether the first option holds with a zone lost, and on which condition.
             var option: CapacityCure = option
             if option.order == named[0].option.order { option.holdsWithoutZone = nil }
-            let facts = OptionText(option: option, result: result).facts.map { name, value in
+            let text = OptionText(option: option, result: result)
+            let changes = text.changes.map { (name: $0[0], value: $0.dropFirst().joined(separator: " ")) }
+            let facts = (changes + text.facts).map { name, value in
                 Markup.element("div", [Markup.text("dt", name), Markup.text("dd", value)])
             }
             let title = [Markup.text("small", label), Markup.text("b", option.order.capitalizedFirst)]
@@ -70,13 +72,7 @@ struct CapacityCards {
     }
 
     var nearestLimits: Card {
-        // Limits that the same workload reaches, such as a request and an equal limit, get one row.
-        var distinct: [CapacityLimit] = []
-        for limit in result.limitsByDate {
-            let isRepeated = distinct.contains { $0.factor == limit.factor && $0.use?.value == limit.use?.value }
-            if !isRepeated { distinct.append(limit) }
-        }
-        let rows = distinct.prefix(Self.maxLimits).map { limit in
+        let rows = result.distinctLimits.prefix(Self.maxLimits).map { limit in
             let factor: Double = limit.factor ?? .infinity
             let used: Double = limit.exceeded ? 1 : 1 / max(1, factor)
             let isEviction: Bool = limit.kind == .eviction

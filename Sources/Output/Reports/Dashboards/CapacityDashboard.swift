@@ -15,6 +15,9 @@ struct CapacityDashboard {
     /// The limit that the verdict is about.
     private var firstLimit: CapacityLimit? {
         let limits = result.limitsByDate.filter { $0.kind != .eviction }
+        if let cause = limits.first(where: { $0.exceeded && $0.kind == .hard && $0.name != LatencyChart.limitName }) {
+            return cause
+        }
         return result.outcome == .doesNotFit ? limits.first { $0.kind == .hard } : limits.first
     }
 
@@ -139,6 +142,15 @@ extension CapacityResult {
     /// An amount that the input does not show is stored as 0, and then the workload is not said to fit.
     var lacksKeys: Bool { fits != true && demand.keys == 0 }
     var lacksRequests: Bool { fits != true && demand.readsPerSecond + demand.writesPerSecond == 0 }
+
+    /// `limitsByDate`, with one of the limits that the same workload reaches, such as a request and an equal limit.
+    var distinctLimits: [CapacityLimit] {
+        limitsByDate.reduce(into: []) { distinct, limit in
+            if !distinct.contains(where: { $0.factor == limit.factor && $0.use?.value == limit.use?.value }) {
+                distinct.append(limit)
+            }
+        }
+    }
 
     /// The limits that some workload reaches, the earliest first. Those without a date are in the order of `limits`.
     var limitsByDate: [CapacityLimit] {

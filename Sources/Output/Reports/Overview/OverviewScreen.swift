@@ -121,7 +121,8 @@ package struct OverviewScreen {
         let when =
             growth.months.map(Phrase.inMonths)
             ?? "at \(Phrase.small(growth.factor ?? 1))x this workload"
-        let state = ["thread", "cpu", "network"].contains(growth.resource) ? "saturated" : "full"
+        var state: String = ["thread", "cpu", "network"].contains(growth.resource) ? "saturated" : "full"
+        if growth.resource == "other" { state = "reached" }
         let caveat = growth.enforced == false ? " (not enforced)" : ""
         return .init(status: .ok, text: "capacity: the \(growth.what) is \(state) \(when)\(caveat)")
     }

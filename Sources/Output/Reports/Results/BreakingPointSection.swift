@@ -49,9 +49,11 @@ package struct BreakingPointSection {
 
     /// The end of a sentence with the point's workload and date, and a sentence on its consequence.
     private static func workload(at point: EventLimit) -> String {
-        let date: String = point.date.map { " (\($0))" } ?? ""
+        let date: String = point.date.flatMap(PlanCalendar.month).map { " (\($0))" } ?? ""
         var when: String = ""
-        if let months = point.months, months > 0 { when = ", which you reach in \(SizeSections.span(months))\(date)" }
+        if let months = point.months, months > 0, months <= CapacityLimit.datedMonths {
+            when = ", which you reach in \(SizeSections.span(months))\(date)"
+        }
         return "\(Phrase.factor(point.factor ?? 0)) times this workload\(when). Then \(point.consequence)."
     }
 

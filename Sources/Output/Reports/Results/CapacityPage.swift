@@ -3,7 +3,7 @@ import Wording
 
 /// Builds the report of `capacity` (`rehearse.capacity/v1`).
 ///
-/// A narrow terminal gets the verdict and the sizes. `-o wide` and files add a section for each resource. A limit's
+/// A narrow terminal gets `CapacityScreen`. `-o wide` and files add a section for each resource. A limit's
 /// `factor` is the multiple of today's workload at which it is reached.
 struct CapacityPage {
     let result: CapacityResult
@@ -25,6 +25,10 @@ struct CapacityPage {
             engine: result.engine, settings: result.set, advice: result.advice
         ).fill(&report)
         report.opening = [Report.Section(report.title, (openingLines + [demand]).map { .paragraph($0) })]
+        if room == .narrow, let order = result.order {
+            CapacityScreen(result: result, order: order, workload: demand).fill(&report)
+            return report
+        }
         let sizes = SizeSections(result: result)
         let events = BreakingPointSection(result.breakingPoints, failing: result.failingEvents).section(
             withChart: room == .file)
@@ -158,8 +162,8 @@ struct CapacityPage {
     }
 
     private func when(_ limit: CapacityLimit) -> String {
-        guard limit.months != nil else { return "never" }
-        let range = limit.range.map { " (\($0.earliest ?? "?") to \($0.latest ?? "never"))" } ?? ""
+        guard let months = limit.months else { return "never" }
+        let range: String = months > CapacityLimit.datedMonths ? "" : limit.range.map { " (\($0.text))" } ?? ""
         return SizeSections.when(limit.months, date: limit.date) + (room == .narrow ? "" : range)
     }
 

@@ -21,6 +21,16 @@ struct OptionText {
         return "\(perMonth), \(Self.money(added.magnitude, of: result)) \(added > 0 ? "more" : "less") than today"
     }
 
+    /// For each size that changes: its name, today's value, an arrow and the new value.
+    var changes: [[String]] {
+        (option.changes ?? []).map { size in
+            [
+                size.name, size.today.map { KubernetesUnits.text($0, size.unit) } ?? "not set", "→",
+                KubernetesUnits.text(size.needed, size.unit),
+            ]
+        }
+    }
+
     /// The facts that the result has, each with its name.
     var facts: [(name: String, value: String)] {
         let all: [(String, String?)] = [

@@ -40,9 +40,11 @@ struct SizeSections {
                 Self.when(size.months, date: size.date), size.reason,
             ]
         }
+        // An order for later has larger sizes than these.
+        let needed: String = result.order?.outcome == .later && months == 0 ? "needed now" : "needed"
         let table = Report.Table(
-            header: ["resource", "today", "needed", "", "full", "reason"], rows: rows, left: [0, 3, 4, 5])
-        guard let later = result.later else { return Report.Section("Sizes for this workload", [.table(table)]) }
+            header: ["resource", "today", needed, "", "full", "reason"], rows: rows, left: [0, 3, 4, 5])
+        guard let later = result.later else { return Report.Section("Sizes for today's workload", [.table(table)]) }
         func amount(_ value: Double?) -> String { value.map(Phrase.estimate) ?? "?" }
         let keys = amount(later.keys)
         let reads = amount(later.readsPerSecond)
@@ -59,7 +61,8 @@ struct SizeSections {
 
     static func when(_ months: Double?, date: String?) -> String {
         guard let months else { return "-" }
-        return months <= 0 ? "now" : date ?? "in \(span(months))"
+        if months > CapacityLimit.datedMonths { return "in more than 5 years" }
+        return months <= 0 ? "now" : date.flatMap(PlanCalendar.month) ?? "in \(span(months))"
     }
 
     // MARK: Over time

@@ -34,6 +34,8 @@ package struct CapacityCure: Codable, Sendable {
     @OmittedIfNil package var monthlyCost: Double? = nil
     /// That cost less today's. It is negative for a saving.
     @OmittedIfNil package var addedMonthlyCost: Double? = nil
+    /// The sizes that it changes. `needed` is the new size, and the `reason` is empty.
+    @OmittedIfNil package var changes: [ResourceSize]? = nil
 
     package init(
         id: Name, shards: Int, serverMemory: Double, addedMemory: Double, order: String, seconds: Double, risk: String,

@@ -59,3 +59,8 @@ package struct CapacityLimit: Codable, Sendable {
         self.date = date
     }
 }
+
+extension CapacityLimit {
+    /// Texts give no date for a limit that is more months away.
+    package static var datedMonths: Double { 60 }
+}

@@ -32,6 +32,10 @@ package struct CapacityOrder: Codable, Sendable {
     package var currency: String?
     /// A smaller cluster that would do, if today's is much larger than it needs to be. `summary` describes it.
     package var smaller: CapacityCure?
+    /// Free settings that postpone the order. They keep no margin, and may not last for the planning period.
+    @OmittedIfNil package var deferral: CapacityCure? = nil
+    /// The `details` to read before ordering: a free setting, events that get worse, and what was not checked.
+    @OmittedIfNil package var cautions: [String]? = nil
 
     package init(outcome: Outcome, summary: String, details: [String], headroom: Double, leadTime: Double) {
         self.outcome = outcome

@@ -1,23 +1,27 @@
 import Alternatives
-import Capacity
-import Results
+package import Capacity
 import Runbook
-import Statistics
 import SystemModel
 
 /// A change of a cluster's sizes, settings or slots.
-struct SizeChange {
+package struct SizeChange {
+    package enum Kind: String {
+        case moreMemory, moreShards, evenSlots, settings, moreCPU, largerVolumes, moreWorkers, largerWorkers
+    }
+
     /// The sizes that differ from today's.
-    var sizes: Sizes
+    package var sizes: Sizes
     /// Today's shards get equal numbers of slots. Another number of shards always does.
-    var evensSlots = false
+    package var evensSlots = false
     /// The hosts follow the servers by themselves, as with the word `zones` outside Kubernetes.
     var impliesWorkers = false
     /// The memory that a server needs in bytes, for a cluster that states no size.
     var neededMemory: Double
+    /// A server's memory before it was rounded up. Rounding must not decide between two options.
+    var exactMemory: Double?
 
     /// The words for `--set`.
-    func words(for today: CapacityModel) -> [String] {
+    package func words(for today: CapacityModel) -> [String] {
         let resources: [SizedResource] =
             (impliesWorkers ? [.shards] : [.shards, .workers]) + SizedResource.ofWorker + [
                 .memoryLimit, .memoryRequest, .cpuLimit, .cpuRequest, .volume,
@@ -27,7 +31,7 @@ struct SizeChange {
     }
 
     /// The lines of redis.conf among some sizes.
-    static func directives(of sizes: Sizes, for today: CapacityModel) -> [(name: String, value: String)] {
+    package static func directives(of sizes: Sizes, for today: CapacityModel) -> [(name: String, value: String)] {
         // In redis.conf, gb and mb are powers of 1024 too.
         func amount(_ bytes: Double) -> String {
             let mebibytes = Int((min(bytes, 0x1p60) / 0x1p20).rounded(.up))
@@ -49,9 +53,9 @@ struct SizeChange {
     }
 
     /// The kinds of work that it takes, the main one first. Small settings count only if there is nothing else.
-    var kinds: [CapacityCure.Name] {
+    var kinds: [Kind] {
         func changes(_ resources: SizedResource...) -> Bool { resources.contains { sizes[$0] != nil } }
-        let kinds: [(CapacityCure.Name, Bool)] = [
+        let kinds: [(Kind, Bool)] = [
             (.moreShards, changes(.shards)), (.evenSlots, evensSlots),
             (.moreMemory, changes(.memoryLimit, .maxMemory)),
             (.largerWorkers, changes(.workerMemory, .workerCores, .workerDisk)),
@@ -61,7 +65,10 @@ struct SizeChange {
         return kinds.filter(\.1).map(\.0)
     }
 
-    var id: CapacityCure.Name { kinds.first ?? (sizes[.memoryRequest] == nil ? .settings : .moreMemory) }
+    package var id: Kind { kinds.first ?? (sizes[.memoryRequest] == nil ? .settings : .moreMemory) }
+
+    /// Whether it changes only redis.conf or the slots.
+    var isFree: Bool { Set(sizes.keys).isSubset(of: [.maxMemory, .backlog, .replicaBuffer, .maxClients]) }
 
     /// Whether it is worth showing beside a better change: it is of another kind, and spares some of that one's work.
     func isAlternative(to better: SizeChange) -> Bool {
@@ -70,30 +77,38 @@ struct SizeChange {
 }
 
 /// Compares changed clusters with today's.
-struct SizeComparison {
-    let model: CapacityModel
-    let sizes: Sizes
+package struct SizeComparison {
+    package let model: CapacityModel
+    package let sizes: Sizes
 
-    init(_ model: CapacityModel) {
+    package init(_ model: CapacityModel) {
         self.model = model
         sizes = model.sizes
     }
 
-    func shards(after change: SizeChange) -> Int { change.sizes[.shards].map { Int($0) } ?? model.shardShares.count }
+    package func shards(after change: SizeChange) -> Int {
+        change.sizes[.shards].map { Int($0) } ?? model.shardShares.count
+    }
 
-    func servers(after change: SizeChange) -> Int {
+    package func servers(after change: SizeChange) -> Int {
         let shape = model.model.shape
         return change.sizes[.shards].map { Int($0) * (1 + shape.replicasPerMaster) } ?? shape.nodes
     }
 
-    func serverMemory(after change: SizeChange) -> Double {
+    package func serverMemory(after change: SizeChange) -> Double {
         sizes.changed(by: change.sizes).serverMemory ?? change.neededMemory
     }
 
-    var cost: Double? { model.monthlyCost(of: sizes, servers: model.model.shape.nodes, comparedWith: sizes) }
+    package var cost: Double? { model.monthlyCost(of: sizes, servers: model.model.shape.nodes, comparedWith: sizes) }
 
-    func cost(after change: SizeChange) -> Double? {
+    package func cost(after change: SizeChange) -> Double? {
         model.monthlyCost(of: sizes.changed(by: change.sizes), servers: servers(after: change), comparedWith: sizes)
+    }
+
+    /// Whether another worker adds to the cost.
+    package var pricesWorkers: Bool {
+        let prices: Purchasing.Prices = model.demand.purchasing.prices
+        return prices.worker != nil || (model.site.isBare && prices.memory != nil && sizes[.workerMemory] != nil)
     }
 
     /// The better change is the cheaper one, or else the one with less hardware.
@@ -104,10 +119,12 @@ struct SizeComparison {
     private func rank(_ change: SizeChange) -> [Double] {
         // Moving slots is work: twice as many shards must save a sixth.
         let growth = (Double(shards(after: change)) / Double(model.shardShares.count)).squareRoot().squareRoot()
-        let memory = Double(servers(after: change)) * serverMemory(after: change) * growth
+        let memory = Double(servers(after: change)) * (change.exactMemory ?? serverMemory(after: change)) * growth
         // Replacing all workers is more work than adding some, so it must save a fifth.
         let isReplacement = SizedResource.ofWorker.contains { change.sizes[$0, default: 0] > sizes[$0, default: 0] }
         let workers = sizes.changed(by: change.sizes).workers(measuredIn: sizes) * (isReplacement ? 1.25 * growth : 1)
-        return [cost(after: change)?.rounded(decimals: 2) ?? 0, workers, memory, Double(change.kinds.count)]
+        let cost: Double = (100 * (cost(after: change) ?? 0)).rounded()
+        // Workers without a price are not free, and neither are more servers.
+        return (pricesWorkers ? [cost, workers] : [workers, cost * growth]) + [memory, Double(change.kinds.count)]
     }
 }

@@ -1,25 +1,31 @@
-import Capacity
+package import Capacity
 import RedisCluster
 import Statistics
-import SystemModel
+package import SystemModel
 
 /// A change that clears every limit.
-struct SizeOption {
-    let change: SizeChange
+package struct SizeOption {
+    package let change: SizeChange
     /// The changed cluster.
-    let model: CapacityModel
+    package let model: CapacityModel
     /// False if it has too many pods to schedule, so that only its servers and their storage were judged.
-    let isReadBack: Bool
+    package let isReadBack: Bool
     /// The months until it reaches a limit; nil beyond 50 years.
-    let months: Double?
+    package internal(set) var months: Double?
     /// The multiple of the planned workload at which it does.
-    let factor: Double
+    package internal(set) var factor: Double
+    /// With another seed, it might miss its margin on the latency.
+    var isNearLatencyLimit: Bool = false
+    /// The events that are worse than today. Only the recommended option is simulated.
+    package internal(set) var regressions: [EventRegression] = []
 }
 
 /// Reads a changed cluster back, judges it like any other, and raises the sizes that still fall short.
 struct OptionCheck {
     enum Verdict {
         case passed(SizeOption)
+        /// It meets the latency target, but with slightly less than the margin.
+        case narrow(SizeOption)
         /// The limits are empty if it has failed for another reason, such as a pod without a worker.
         case failed([LimitUse])
     }
@@ -30,18 +36,22 @@ struct OptionCheck {
     var amounts: Demand
     var aim = SizeSearch.Aim.fit
     /// The names of the limits that no size lifts, and that are left out.
-    var ignored: Set<String> = []
+    var ignored: Set<LimitUse.Name> = []
     let zoneCount: Int
+    /// The workers whose drain leaves a pod Pending today; nil if drains are not checked.
+    var undrainable: Set<String>?
     let shouldStop: () -> Bool
-    /// The most requests per second that one master is known to answer within the latency target.
+    /// A master with more requests per second, including the margin, is not worth a test of its latency.
     private(set) var maxRequests = Double.infinity
     private(set) var readError: String?
-    private var latency: LatencyCheck
+    private let latency: LatencyCheck
+    let latencyLimit: LimitForecast?
     /// Reads the cluster with further words for `--set`.
     private let read: ([String]) throws -> SystemModel
     private let survivesWorkerLoss: Bool
+    private let survivesZoneLoss: Bool
 
-    private static let maxRepairs = 8
+    private static let maxRepairs = 16
     /// Scheduling more pods takes too long.
     private static let maxScheduledPods = 100
 
@@ -56,14 +66,20 @@ struct OptionCheck {
         self.read = read
         amounts = model.demand.largest(within: months)
         zoneCount = model.model.zones.count
-        latency = LatencyCheck(plan, shouldStop: shouldStop)
+        latency = LatencyCheck(seed: plan.seed, runCount: plan.runCount, shouldStop: shouldStop)
+        latencyLimit = plan.verdict.requests?.limit
+        undrainable = model.undrainableWorkers
+        survivesZoneLoss = model.model.survivesZoneLoss
         survivesWorkerLoss = model.model.survivesWorkerLoss
         // Today's bound holds for other shards only if a busy thread sets it, not a CPU limit, forks or the storage.
-        guard let factor = latency.todaysLimit?.factor, model.site.coreShare >= 1, model.site.coreLimit ?? 2 >= 2,
+        guard let factor = latencyLimit?.factor, model.site.coreShare >= 1, model.site.coreLimit ?? 2 >= 2,
             let saturating = model.loadSetup(model.demand)?.saturatingFactor, factor > saturating / 2
         else { return }
-        maxRequests = factor * model.busiestRequests(model.demand)
+        maxRequests = factor * model.busiestRequests(model.demand) * tolerance
     }
+
+    /// An option that misses its margin on the latency by up to this factor is still listed.
+    private var tolerance: Double { 1 + min(amounts.headroom, LatencyCheck.noise) }
 
     // MARK: Formulas
 
@@ -90,14 +106,14 @@ struct OptionCheck {
         let padded = amounts.withHeadroom
         var limits = exceeded(in: model, at: padded, [.server, .storage]).filter { limit in
             // A thread that lacks only CPU can get more.
-            if limit.name == LimitUse.threadName { return limit.use > 1 || model.site.coreShare >= 1 }
+            if limit.name == .thread { return limit.use > 1 || model.site.coreShare >= 1 }
             return SizedResource(setting: limit) == nil || !limit.use.isFinite
         }
         let bytes = model.uses(padded).map { max($0.network.sent, $0.network.received) }.max() ?? 0
         if limits.isEmpty, bytes > amounts.hardware.workerBandwidth {
             limits += exceeded(in: model, at: padded, [.worker]).filter { SizedResource(setting: $0) == .workers }
         }
-        if model.busiestRequests(padded) > maxRequests, let limit = latency.todaysLimit?.limit, counts(limit) {
+        if model.busiestRequests(padded) > maxRequests, let limit = latencyLimit?.limit, counts(limit) {
             limits.append(limit)
         }
         return limits
@@ -106,7 +122,7 @@ struct OptionCheck {
     /// Whether fewer shards meet the latency target even at the low end of its range. Nobody has to shrink a cluster,
     /// so the estimate of the thread's speed alone does not justify it.
     func surelyMeetsLatency(withShards shards: Int) -> Bool {
-        guard let lowest = latency.todaysLimit?.factorInterval?.low else { return true }
+        guard let lowest = latencyLimit?.factorInterval?.low else { return true }
         let requests = sketch(shards: shards).busiestRequests(amounts)
         return requests <= lowest * today.model.busiestRequests(today.model.demand)
     }
@@ -123,6 +139,9 @@ struct OptionCheck {
 
     // MARK: Reading back
 
+    /// A change with the cluster that results from it.
+    typealias Candidate = (change: SizeChange, model: CapacityModel, isReadBack: Bool)
+
     mutating func judge(_ proposal: SizeChange) -> Verdict {
         var change = proposal
         var limits: [LimitUse] = []
@@ -132,41 +151,81 @@ struct OptionCheck {
                 change.impliesWorkers = true
                 continue
             }
-            let groups = isReadBack ? CapacityModel.LimitGroup.allCases : [.server, .worker, .storage]
-            let before = change.sizes
             if isReadBack, lacksWorkers(model) {
                 guard addWorkers(to: &change, in: model, factor: 1) else { return .failed([]) }
                 continue
             }
-            limits = exceeded(in: model, at: amounts.withHeadroom, groups)
-            // These forecasts are those of `--fail-on full`.
-            let forecasts = limits.isEmpty ? LimitForecast.all(of: model, in: groups).filter { counts($0.limit) } : []
-            limits += forecasts.filter { $0.isExceeded || $0.months ?? .infinity <= months }.map(\.limit)
+            limits = shortages(of: (change, model, isReadBack))
             guard limits.isEmpty else {
+                let before = change.sizes
                 repair(&change, in: model, for: limits)
                 guard change.sizes != before else { break }
                 continue
             }
-            let factor = Bisection.first(in: 1...1e6, within: 1.002) {
-                !exceeded(in: model, at: amounts.withClients(times: $0), groups).isEmpty
-            }
-            let option = SizeOption(
-                change: change, model: model, isReadBack: isReadBack, months: forecasts.compactMap(\.months).min(),
-                factor: (factor ?? .infinity) / 1.002)
-            if ignored.contains(LimitUse.latencyName) { return .passed(option) }
+            let option: SizeOption = option(finished((change, model, isReadBack)))
             // A CPU limit throttles the thread, and shares its time with a child process.
             let moreCores = model.site.coreLimit.flatMap { limit in [1.0, 2].first { $0 > limit } }
-            switch latency.judge(option, at: amounts, findsBound: moreCores == nil) {
-            case .met(let bounded): return .passed(bounded)
-            case .missed(let requests):
-                limits = [latency.todaysLimit?.limit].compactMap(\.self)
-                if let requests { maxRequests = min(maxRequests, requests) }
-                guard let moreCores else { return .failed(limits) }
-                change.sizes[.cpuLimit] = moreCores
-                change.sizes = change.sizes.consistent(with: today.sizes)
-            }
+            let verdict: Verdict = judgeLatency(of: option, setsBound: moreCores == nil)
+            if case .passed = verdict { return verdict }
+            guard let moreCores else { return verdict }
+            change.sizes[.cpuLimit] = moreCores
+            change.sizes = change.sizes.consistent(with: today.sizes)
         }
         return .failed(limits)
+    }
+
+    /// The change exactly as it is, if it passes every test but that of the latency.
+    mutating func passing(_ change: SizeChange) -> Candidate? {
+        guard !shouldStop(), let (model, isReadBack) = cluster(after: change),
+            shortages(of: (change, model, isReadBack)).isEmpty, !isReadBack || !lacksWorkers(model)
+        else { return nil }
+        return (change, model, isReadBack)
+    }
+
+    private func groups(of candidate: Candidate) -> [CapacityModel.LimitGroup] {
+        candidate.isReadBack ? CapacityModel.LimitGroup.allCases : [.server, .worker, .storage]
+    }
+
+    /// A larger workload can need less, as when a cache is full and its tables stop doubling.
+    private func shortages(of candidate: Candidate) -> [LimitUse] {
+        let workloads: [Demand] = [amounts.withHeadroom, amounts, candidate.model.demand]
+        return workloads.lazy.map { exceeded(in: candidate.model, at: $0, groups(of: candidate)) }.first { !$0.isEmpty }
+            ?? []
+    }
+
+    /// Adds the time and the margin that the formulas allow. These forecasts are those of `--fail-on full`.
+    func option(_ candidate: Candidate) -> SizeOption {
+        let (change, model, isReadBack) = candidate
+        let forecasts = LimitForecast.all(of: model, in: groups(of: candidate)).filter { counts($0.limit) }
+        let factor: Double? = Bisection.first(in: 1...1e6, within: 1.002) {
+            !exceeded(in: model, at: amounts.withClients(times: $0), groups(of: candidate)).isEmpty
+        }
+        return SizeOption(
+            change: change, model: model, isReadBack: isReadBack, months: forecasts.compactMap(\.months).min(),
+            factor: (factor ?? .infinity) / 1.002)
+    }
+
+    /// - Parameter setsBound: whether a miss rules out other candidates with as many requests for a master.
+    private mutating func judgeLatency(of original: SizeOption, setsBound: Bool) -> Verdict {
+        guard original.months ?? .infinity > months else { return .failed([]) }
+        guard let latencyLimit, !ignored.contains(.latency) else { return .passed(original) }
+        var option: SizeOption = original
+        let reach = latency.reach(
+            of: option.model, at: amounts, in: months, upTo: .init(factor: option.factor, months: option.months))
+        let needed: Double = 1 + amounts.headroom
+        option.factor = min(option.factor, reach.factor)
+        option.months = [option.months, reach.months].compactMap(\.self).min()
+        option.isNearLatencyLimit = reach.factor < needed * (1 + LatencyCheck.noise)
+        if reach.factor >= needed { return .passed(option) }
+        let isNarrow: Bool = reach.factor * tolerance >= needed
+        if setsBound {
+            let bound: Double = reach.factor * option.model.busiestRequests(amounts)
+            maxRequests = min(maxRequests, isNarrow ? bound : bound * tolerance)
+            // If twice the shards carry no more traffic than today's, the cause is one that they share.
+            let hasGained: Bool = reach.factor * amounts.requests > latencyLimit.factor * today.model.demand.requests
+            if !hasGained, option.model.shardShares.count >= 2 * today.model.shardShares.count { maxRequests = 0 }
+        }
+        return isNarrow ? .narrow(option) : .failed([latencyLimit.limit])
     }
 
     private mutating func cluster(after change: SizeChange) -> (model: CapacityModel, isReadBack: Bool)? {
@@ -182,16 +241,24 @@ struct OptionCheck {
         }
     }
 
-    /// Whether more pods stay Pending than today, or the loss of a worker has become fatal.
+    /// Whether more pods stay Pending than today, also in a drain, or the loss of a worker or a zone has become fatal.
     private func lacksWorkers(_ model: CapacityModel) -> Bool {
         func pending(_ model: CapacityModel) -> Int { model.site.servers.count { $0.worker == nil } }
-        return pending(model) > pending(today.model) || (survivesWorkerLoss && !model.model.survivesWorkerLoss)
+        if pending(model) > pending(today.model) { return true }
+        if survivesWorkerLoss, !model.model.survivesWorkerLoss { return true }
+        if survivesZoneLoss, !model.model.survivesZoneLoss { return true }
+        guard let undrainable, let after = model.undrainableWorkers else { return false }
+        if undrainable.isEmpty { return !after.isEmpty }
+        // If some drains leave a pod Pending today, that of a new or an empty worker may do so too.
+        let site: ClusterSite = today.model.site
+        return !after.subtracting(undrainable).isDisjoint(
+            with: site.servers.compactMap(\.worker).map { site.workers[$0].name })
     }
 
-    /// False if every server has a worker of its own already, in evenly filled zones.
+    /// False if every server has a worker of its own already, with a spare one in evenly filled zones.
     private func addWorkers(to change: inout SizeChange, in model: CapacityModel, factor: Double) -> Bool {
         let count = model.sizes[.workers] ?? 1
-        let most = Double(model.site.servers.count + max(0, zoneCount - 1))
+        let most = Double(model.site.servers.count + max(1, 2 * zoneCount - 1))
         guard count < most else { return false }
         change.sizes[.workers] = min(most, max(count + 1, (count * factor).rounded(.up)))
         return true
@@ -201,7 +268,7 @@ struct OptionCheck {
     private func repair(_ change: inout SizeChange, in model: CapacityModel, for limits: [LimitUse]) {
         let sizes = model.sizes
         let needs = ServerNeeds(forSizing(model), for: amounts, over: sizes, keepsMargin: true)
-        var raised = needs.raised.filter { $0.key != .backlog }
+        var raised = required(of: needs).filter { $0.key != .backlog }
         let canSpread = sizes[.workers, default: 0] < Double(model.site.servers.count)
         let replacesWorkers = SizedResource.ofWorker.contains { change.sizes[$0] != nil }
         var spread: Double?
@@ -246,15 +313,21 @@ struct OptionCheck {
 
 extension CapacityModel {
     /// The requests per second of the busiest master.
-    func busiestRequests(_ amounts: Demand) -> Double {
+    package func busiestRequests(_ amounts: Demand) -> Double {
         uses(amounts).filter(\.server.isMaster).map { $0.reads + $0.writes }.max() ?? 0
     }
 }
 
 extension SystemModel {
     /// The likeliest placement, with the safest roles that it allows.
-    var safestSituation: Situation {
+    package var safestSituation: Situation {
         Situations(self).likeliest.withSafeRoles(domains: faultDomains, keepsShards: hasFixedShards)
+    }
+
+    fileprivate var survivesZoneLoss: Bool {
+        guard shape.isReplicated, zones.count > 1 else { return false }
+        let situation: Situation = safestSituation
+        return zones.allSatisfy { situation.losing($0).recovers }
     }
 
     /// Whether every slot gets a master again after the loss of any one worker, once the roles are spread safely.

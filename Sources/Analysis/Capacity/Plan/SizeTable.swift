@@ -1,7 +1,7 @@
 package import SystemModel
 
 /// The table of sizes: for each resource, today's size and the one that lasts for `months` of growth.
-package struct Sizing: Sendable {
+package struct SizeTable: Sendable {
     package struct Size: Sendable {
         package let resource: SizedResource
         /// Nil if it is not set, or not known.

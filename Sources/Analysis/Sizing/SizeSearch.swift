@@ -1,6 +1,5 @@
 import Capacity
 import RedisCluster
-import Results
 import SystemModel
 
 /// The one search for sizes: over settings, even slots, memory, CPU, volumes, shards and workers.
@@ -19,13 +18,13 @@ struct SizeSearch {
 
     /// The options that have passed, the best first.
     private(set) var options: [SizeOption] = []
+    /// A smaller option than those, which has slightly less than the margin on the latency.
+    private(set) var narrow: SizeOption?
     /// If there is none, the limits that the last candidate exceeded.
     private(set) var obstacles: [LimitUse] = []
-    /// The error with which a candidate could not be read back, if any.
-    var readError: String? { check.readError }
 
-    private var check: OptionCheck
-    private let workers: WorkerNeeds
+    private(set) var check: OptionCheck
+    private var workers: WorkerNeeds
     private var today: SizeComparison { check.today }
     private var amounts: Demand { check.amounts }
 
@@ -36,12 +35,13 @@ struct SizeSearch {
 
     /// The most that the word `workers` takes.
     private static let maxWorkers = 600.0
-    private static let maxOptions = 3
+    static let maxOptions = 3
     private static let maxFailures = 8
 
     init(_ check: OptionCheck) {
         self.check = check
         workers = WorkerNeeds(check.today.model)
+        workers.allowsDrains = check.undrainable?.isEmpty == true
         var candidates = proposals()
         var failures = 0
         let wanted = check.aim == .shrink ? 1 : Self.maxOptions
@@ -57,18 +57,27 @@ struct SizeSearch {
                 } else {
                     failures += 1
                 }
+            case .narrow(let option):
+                if options.isEmpty, isWorthwhile(option.change) { narrow = option }
+                failures += options.isEmpty ? 0 : 1
             case .failed(let limits):
                 failures += 1
                 if !limits.isEmpty { obstacles = limits }
-                if self.check.maxRequests < oldBound { candidates = proposals() }
             }
+            if self.check.maxRequests < oldBound { candidates = proposals() }
         }
         let comparison = today
         options.sort { comparison.isBetter($0.change, than: $1.change) }
     }
 
     private func isAlternative(_ change: SizeChange) -> Bool {
-        options.allSatisfy { change.isAlternative(to: $0.change) }
+        // Another seed might recommend the next number of shards.
+        if options.count == 1, options[0].isNearLatencyLimit,
+            today.shards(after: change) > today.shards(after: options[0].change)
+        {
+            return true
+        }
+        return options.allSatisfy { change.isAlternative(to: $0.change) }
     }
 
     /// A smaller cluster must save half of the memory, and at least 2 GiB.
@@ -153,7 +162,7 @@ struct SizeSearch {
         let savesMemory =
             !keepsShards && amounts.purchasing.prices.memory != nil && today.sizes[.memoryLimit] != nil
             && (check.months > 0 || !today.model.demand.grows)
-        var sizes = check.aim == .shrink || savesMemory ? needs.fitted(to: today.sizes) : needs.raised
+        var sizes = check.aim == .shrink || savesMemory ? needs.fitted(to: today.sizes) : check.required(of: needs)
         if !keepsShards { sizes[.shards] = Double(shards) }
         if check.aim == .shrink, isLoadKnown, let request = today.sizes[.cpuRequest], request != today.sizes[.cpuLimit]
         {

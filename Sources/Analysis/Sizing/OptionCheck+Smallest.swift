@@ -1,0 +1,97 @@
+import Capacity
+import SystemModel
+
+/// Keeps an order from buying more than it needs. Round sizes and advice are added only if they take no more workers.
+extension OptionCheck {
+    /// The sizes that have to rise. On known workers without busy neighbours, a higher CPU request is only advice.
+    func required(of needs: ServerNeeds) -> Sizes {
+        guard today.sizes[.workerCores] != nil, today.model.site.coreShare >= 1 else { return needs.raised }
+        return needs.raised.filter { $0.key != .cpuRequest }.consistent(with: today.sizes)
+    }
+
+    mutating func finished(_ passed: Candidate) -> Candidate {
+        var best: Candidate = passed
+        if aim != .shrink, passed.isReadBack { dropNeedlessPurchases(from: &best) }
+        best.change.exactMemory = today.serverMemory(after: best.change)
+        let steps: [(Double) -> Double] = [ServerSizes.orderable, { ServerSizes.rounded($0, steps: 8) }]
+        for round in steps where adopt(rounded(best.change, by: round), in: &best) { break }
+        guard aim != .shrink, best.isReadBack else { return best }
+        let sizes: Sizes = today.sizes.changed(by: best.change.sizes)
+        if amounts.purchasing.prices.core == nil,
+            let cores = ServerNeeds(best.model, for: amounts, over: sizes, keepsMargin: true).raised[.cpuRequest]
+        {
+            adopt([.cpuRequest: cores], in: &best)
+        }
+        // New shards restart no server, and a longer backlog is not worth doing so.
+        if Set(best.change.sizes.keys).subtracting([.workers]) == [.shards, .backlog] {
+            adopt(today.sizes.filter { $0.key == .backlog }, in: &best)
+        }
+        return best
+    }
+
+    /// Changes some sizes of a candidate, unless it would then fail.
+    @discardableResult
+    private mutating func adopt(_ sizes: Sizes, in candidate: inout Candidate) -> Bool {
+        var change: SizeChange = candidate.change
+        for (resource, size) in sizes {
+            // The size of a replica buffer also sets its soft limit.
+            change.sizes[resource] = size == today.sizes[resource] && resource != .replicaBuffer ? nil : size
+        }
+        change.sizes = change.sizes.consistent(with: today.sizes)
+        guard change.sizes != candidate.change.sizes else { return true }
+        guard let changed = passing(change) else { return false }
+        candidate = changed
+        return true
+    }
+
+    private mutating func dropNeedlessPurchases(from best: inout Candidate) {
+        // Nothing shows that workers of unknown size have room for more servers.
+        guard today.sizes[.workerMemory] != nil, !best.change.impliesWorkers else { return }
+        for resource in [.workers] + SizedResource.ofWorker {
+            if let size = today.sizes[resource] { adopt([resource: size], in: &best) }
+        }
+        // Evenly filled zones may pass although one more worker does not.
+        var count: Double = (best.change.sizes[.workers] ?? 0) - 1
+        var failures: Int = 0
+        while count > today.sizes[.workers, default: 0], failures < max(1, zoneCount) {
+            failures = adopt([.workers: count], in: &best) ? 0 : failures + 1
+            count -= 1
+        }
+    }
+
+    private func rounded(_ change: SizeChange, by round: (Double) -> Double) -> Sizes {
+        let resources: [SizedResource] = [.memoryLimit, .memoryRequest, .replicaBuffer, .volume]
+        var sizes: Sizes = change.sizes.filter { resources.contains($0.key) }.mapValues(round)
+        if let bytes = change.sizes[.maxMemory], let limit = sizes[.memoryLimit] ?? today.sizes[.memoryLimit] {
+            // A full server must still refuse writes before it is OOM-killed.
+            let choices: [Double] = [
+                round(bytes), ServerSizes.rounded(bytes, steps: 4), ServerSizes.rounded(bytes, steps: 8),
+            ]
+            sizes[.maxMemory] = choices.first { $0 / bytes <= limit / change.neededMemory }
+        }
+        return sizes
+    }
+
+    /// The settings of redis.conf with which today's hardware lasts longer, without a margin; nil if there are none.
+    func deferral(of limits: [LimitForecast]) -> SizeOption? {
+        let settings: [SizedResource?] = [.maxMemory, .replicaBuffer, .maxClients]
+        let ordered: [LimitForecast] = limits.byDate.filter { $0.limit.kind != .eviction }
+        let hardware: Double =
+            ordered.first { !settings.contains(SizedResource(setting: $0.limit)) }?.months ?? .infinity
+        guard let first = ordered.first?.months, first < hardware else { return nil }
+        var check: OptionCheck = self
+        let demand: Demand = today.model.demand.withoutHeadroom
+        check.amounts = demand
+        let later: Demand = demand.largest(within: min(months, 0.95 * hardware))
+        let needs = ServerNeeds(today.model, for: later, over: today.sizes, keepsMargin: false)
+        var change = SizeChange(
+            sizes: needs.raised.filter { settings.contains($0.key) }, neededMemory: needs.sizes.memoryLimit)
+        change.sizes = change.sizes.changed(by: rounded(change, by: ServerSizes.orderable))
+        guard !change.sizes.isEmpty, let candidate = check.passing(change) else { return nil }
+        var option: SizeOption = check.option(candidate)
+        option.months = [option.months, latencyLimit?.months].compactMap(\.self).min()
+        option.factor = min(option.factor, latencyLimit?.factor ?? .infinity)
+        // A gain of a few days is worth naming only if the cluster does not fit today.
+        return option.months ?? .infinity > (first > 0 ? first + 0.25 : 0) ? option : nil
+    }
+}

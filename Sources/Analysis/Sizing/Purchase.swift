@@ -1,0 +1,168 @@
+package import Assessment
+package import Capacity
+import Survival
+package import SystemModel
+
+/// Whether a cluster needs a change, and which.
+package enum Purchase {
+    /// Today's cluster lasts for the planning period, and for a year.
+    case nothingNeeded(smaller: SizeOption?)
+    case needed(Order)
+    /// A limit is reached after the planning period, but within a year.
+    case later(Order)
+    /// No limit is reached in the planning period. The cluster falls short after these months, and no sizes help.
+    case noSizes(monthsLeft: Double)
+    /// The limits that stay, and the option that clears all others.
+    case nothingHelps(obstacles: [LimitUse], partial: SizeOption?)
+    /// No changed cluster could be read back.
+    case unreadable
+
+    package struct Order {
+        /// The recommended one first; never empty.
+        package let options: [SizeOption]
+        /// Free settings that postpone the purchase.
+        package let deferral: SizeOption?
+        /// The months until today's cluster falls short.
+        package let monthsLeft: Double
+        /// The margin that the options keep. It is 0 if none can keep the user's.
+        package let headroom: Double
+        /// The options keep a cache from evicting keys. No limit requires them.
+        package let preventsEviction: Bool
+    }
+
+    /// The months for which a later order, or a smaller cluster, must last at least.
+    package static let outlook = 12.0
+
+    /// Nil if the workload is empty.
+    ///
+    /// - Parameters:
+    ///   - months: the planning period.
+    ///   - isDecided: false if the input does not show whether the cluster fits.
+    ///   - events: today's events; nil if none are to be simulated.
+    ///   - read: reads the cluster with further words for `--set`.
+    package static func decide(
+        _ plan: CapacityPlan, months: Double, isDecided: Bool, events: Assessment?, shouldStop: @escaping () -> Bool,
+        read: @escaping ([String]) throws -> SystemModel
+    ) -> Purchase? {
+        let demand: Demand = plan.model.demand
+        let amounts: Demand = demand.largest(within: months)
+        let isReached: Bool = plan.limits.contains { $0.isReached(within: months) }
+        guard amounts.keys.value > 0 || amounts.requests > 0 || isReached else { return nil }
+        let left: Double = monthsLeft(of: plan) ?? .infinity
+        var check = OptionCheck(
+            plan, months: left <= months ? months : max(months, outlook), shouldStop: shouldStop, read: read)
+        if isReached { return required(check, plan, monthsLeft: left, events) }
+        if left <= check.months {
+            guard let order = Order(SizeSearch(check), plan, monthsLeft: left, events) else {
+                return .noSizes(monthsLeft: left)
+            }
+            return left <= months ? .needed(order) : .later(order)
+        }
+        // A cache whose keys never expire fills any memory that it gets.
+        let eviction = plan.limits.first { $0.limit.kind == .eviction && (!$0.isExceeded || demand.lifetime != nil) }
+        if let begin = eviction?.months, begin <= check.months {
+            check.aim = .keepAllKeys
+            return Order(SizeSearch(check), plan, monthsLeft: begin, events).map(later) ?? .nothingNeeded(smaller: nil)
+        }
+        guard isDecided, plan.history?.isReliable != false else { return .nothingNeeded(smaller: nil) }
+        check.aim = .shrink
+        return .nothingNeeded(smaller: SizeSearch(check).options.first)
+    }
+
+    /// The months until a limit is reached or, if the user has stated a margin, until that is used up.
+    private static func monthsLeft(of plan: CapacityPlan) -> Double? {
+        let model = plan.model
+        let first = plan.limits.filter { $0.limit.kind != .eviction }.compactMap(\.months).min()
+        guard model.demand.purchasing.headroom != nil else { return first }
+        let latencyFactor = plan.limits.first { $0.limit.name == .latency }?.factor ?? .infinity
+        let withMargin = LimitForecast.firstMonth { months in
+            let padded = model.demand.after(months: months).withHeadroom
+            return padded.requests > latencyFactor * model.demand.requests
+                || model.limits(padded).contains { $0.ratio > 1 && $0.kind != .eviction }
+        }
+        return [first, withMargin].compactMap(\.self).min()
+    }
+
+    /// Searches with the margin, then without it, and then without the limits that nothing lifts.
+    private static func required(_ strict: OptionCheck, _ plan: CapacityPlan, monthsLeft: Double, _ events: Assessment?)
+        -> Purchase
+    {
+        var check: OptionCheck = strict
+        var search = SizeSearch(check)
+        if search.options.isEmpty, search.obstacles.isEmpty, check.undrainable != nil {
+            check.undrainable = nil
+            search = SizeSearch(check)
+        }
+        if search.options.isEmpty, check.amounts.headroom > 0, search.check.maxRequests > 0 {
+            check.amounts = check.amounts.withoutHeadroom
+            search = SizeSearch(check)
+        }
+        if let order = Order(search, plan, monthsLeft: monthsLeft, events) { return .needed(order) }
+        // With very many shards, other limits are exceeded that today's cluster does not reach.
+        let reached: [LimitUse] = plan.limits.byDate.filter { $0.isReached(within: check.months) }.map(\.limit)
+        let obstacles: [LimitUse] = reached.filter { limit in search.obstacles.contains { $0.name == limit.name } }
+        if obstacles.isEmpty, search.check.readError != nil { return .unreadable }
+        check = strict
+        check.ignored = Set(obstacles.map(\.name))
+        return .nothingHelps(
+            obstacles: obstacles, partial: exceedsAnyShards(obstacles) ? nil : SizeSearch(check).options.first)
+    }
+
+    private static func exceedsAnyShards(_ obstacles: [LimitUse]) -> Bool {
+        obstacles.isEmpty || obstacles.contains { $0.name == .thread }
+    }
+
+    package var order: Order? {
+        switch self {
+        case .needed(let order), .later(let order): order
+        default: nil
+        }
+    }
+
+    /// The option that the table of sizes and `--patch` follow.
+    package var followed: SizeOption? {
+        switch self {
+        case .needed(let order): order.options.first
+        case .nothingHelps(_, let partial): partial
+        default: nil
+        }
+    }
+
+    /// Nil if no number of shards is enough.
+    package func table(for plan: CapacityPlan, months: Double) -> SizeTable? {
+        if case .nothingHelps(let obstacles, _) = self, Self.exceedsAnyShards(obstacles) { return nil }
+        return SizeTable(
+            plan.model, limits: plan.limits.byDate, months: months,
+            following: followed.map { ($0.model, $0.change.sizes) })
+    }
+}
+
+extension Purchase.Order {
+    /// Recommends the best option after which every event still recovers, if there is one. Nil without options.
+    fileprivate init?(_ search: SizeSearch, _ plan: CapacityPlan, monthsLeft: Double, _ events: Assessment?) {
+        var options: [SizeOption] = search.options
+        guard !options.isEmpty else { return nil }
+        for index in options.indices {
+            guard let events, let found = try? EventRegression.all(of: options[index], comparedWith: events) else {
+                break
+            }
+            options[index].regressions = found
+            if options[index].isHarmful { continue }
+            options.removeFirst(index)
+            break
+        }
+        var check: OptionCheck = search.check
+        if options[0].isHarmful, let events, let spread = try? check.spreading(options[0], comparedWith: events) {
+            options = [spread]
+        }
+        if check.undrainable == nil, options[0].model.undrainableWorkers?.isEmpty == false {
+            options[0].regressions.append(EventRegression(kind: .drain, effect: .leavesPodPending))
+        }
+        if let narrow = search.narrow { options.insert(narrow, at: 1) }
+        let mayDefer: Bool = check.aim == .fit && !options[0].change.isFree
+        self.init(
+            options: Array(options.prefix(SizeSearch.maxOptions)),
+            deferral: mayDefer ? check.deferral(of: plan.limits) : nil, monthsLeft: monthsLeft,
+            headroom: check.amounts.headroom, preventsEviction: check.aim == .keepAllKeys)
+    }
+}

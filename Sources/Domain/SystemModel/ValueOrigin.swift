@@ -1,0 +1,40 @@
+/// Where a value of the workload or of the environment comes from. This is the only reader of `source:` texts that
+/// decides which of two values wins.
+package enum ValueOrigin: Sendable {
+    /// `--set`.
+    case option
+    /// A file, with any source that has no other meaning.
+    case stated
+    /// A file, with a source that begins with "measured".
+    case statedMeasurement
+    /// Rehearse has measured it, or has read it from saved replies.
+    case measurement
+    case history
+    case guess
+    /// The file omits it.
+    case omitted
+
+    /// The beginning of the source of a value from a history.
+    package static let historyPrefix: String = "history: "
+
+    package init(_ source: String?) {
+        switch source {
+        case nil, Environment.Provenance.defaultSource: self = .omitted
+        case "--set": self = .option
+        case let text? where Environment.Provenance.isGuess(text): self = .guess
+        case let text?:
+            let prefixes: [(String, ValueOrigin)] = [
+                ("live:", .measurement), ("info ", .measurement), ("redis-cli", .measurement),
+                ("measured", .statedMeasurement), (Self.historyPrefix, .history),
+            ]
+            self = prefixes.first { text.lowercased().hasPrefix($0.0) }?.1 ?? .stated
+        }
+    }
+
+    /// A history replaces guesses and other measurements.
+    package var yieldsToHistory: Bool { [.statedMeasurement, .measurement, .history, .guess].contains(self) }
+}
+
+extension Demand {
+    package func origin(of path: String) -> ValueOrigin { ValueOrigin(source(of: path)) }
+}

@@ -1,0 +1,117 @@
+import Capacity
+import ModelFile
+import Randomness
+import Requests
+import Results
+import SystemModel
+import TestTraits
+import Testing
+
+@Suite("The laws of an order", .slow)
+struct OrderLawTests {
+    private static let zone: String = "topology.kubernetes.io/zone"
+
+    private static func draw(seed: UInt64) -> DrawnCluster {
+        var random = RandomStream(key: seed)
+        func pick<Value>(_ choices: Value...) -> Value { choices[random.below(choices.count)] }
+        var cluster = DrawnCluster(zones: 3, workerMemory: pick("8Gi", "30Gi"), months: 12)
+        cluster.isApart = seed % 3 == 0
+        cluster.spread = seed % 3 == 1 ? zone : nil
+        cluster.workers = cluster.isApart ? pick(6, 9) : pick(3, 6)
+        cluster.cpuLimit = pick(nil, "1", "2")
+        cluster.isOnNFS = pick(true, false)
+        let traffic: Int = pick(0, 3, 8)
+        cluster.settings = ["appendonly=yes", "save=", "maxmemory=1gb"]
+        for (key, value, growth) in [
+            ("keys", pick("10M", "14M"), pick(6, 9)), ("reads", pick("20k", "110k"), traffic),
+            ("writes", pick("500", "5k"), traffic),
+        ] {
+            cluster.settings += ["demand.\(key).value=\(value)", "demand.\(key).growth=\(growth)%/month"]
+        }
+        return cluster
+    }
+
+    private func model(of cluster: DrawnCluster, adding words: [String] = []) throws -> CapacityModel {
+        try #require(cluster.withInput(adding: words) { CapacityModel(try $0.read().model) })
+    }
+
+    /// Whether the workload of the last month fits, times a margin, and no drain or loss has become harmful.
+    private func holds(_ words: [String], in cluster: DrawnCluster, margin: Double) throws -> Bool {
+        let (today, changed) = (try model(of: cluster), try model(of: cluster, adding: words))
+        let later: Demand = changed.demand.after(months: cluster.months).withClients(times: margin)
+        let domains = changed.model.faultDomains
+        return changed.limits(later).allSatisfy { $0.ratio <= 1 }
+            && changed.site.servers.allSatisfy { $0.worker != nil }
+            && (today.undrainableWorkers != [] || changed.undrainableWorkers == [])
+            && Situations(changed.model).likeliest.withSafeRoles(domains: domains, keepsShards: false).fatalLosses(
+                domains: domains) == 0
+            && LoadStudy(changed, at: later, seed: 9, runCount: 1)?.use(at: margin) ?? 0 <= 1
+    }
+
+    @Test("It lasts, and is needed, harmless, one answer and stable", arguments: 1...6 as ClosedRange<UInt64>)
+    func laws(seed: UInt64) throws {
+        var cluster: DrawnCluster = Self.draw(seed: seed)
+        let result: CapacityResult = try cluster.answer()
+        let first: CapacityCure = try #require(result.cures?.first, "\(cluster)")
+        let words: [String] = try #require(first.set)
+        #expect(try holds(words, in: cluster, margin: 1), "\(words) \(cluster)")
+
+        for purchase in ["shards", "workers", "worker-memory", "worker-cpu", "memory", "cpu=", "volume"] {
+            let fewer: [String] = words.filter { !$0.hasPrefix(purchase) }
+            #expect(try fewer == words || !holds(fewer, in: cluster, margin: 1.1), "\(purchase): \(words) \(cluster)")
+        }
+        if let workers = first.workers, workers > cluster.workers {
+            #expect(try !holds(words + ["workers=\(workers - 1)"], in: cluster, margin: 1.1), "\(words) \(cluster)")
+        }
+
+        let quick = try #require(CapacityVerdict(try model(of: cluster), seed: 1, effort: .quick).limits.mostUrgent)
+        let months: Double? = result.limits.first { $0.name == quick.limit.name.rawValue }?.months
+        #expect(months == result.limits.compactMap(\.months).min(), "\(cluster)")
+
+        cluster.seed = 2
+        #expect(try cluster.answer().cures?.contains { $0.set == words } == true, "\(words) \(cluster)")
+    }
+
+    @Test("A spread constraint buys no workers")
+    func spread() throws {
+        let cluster = DrawnCluster(
+            workers: 3, zones: 3, spread: Self.zone, settings: ["demand.keys=1M", "demand.connections=12000"])
+        #expect(try cluster.answer().cures?.first?.set == ["maxclients=14000"])
+    }
+
+    @Test("A drain needs room for all pods of the worker at once")
+    func drains() throws {
+        let cluster = DrawnCluster(workers: 2, workerMemory: "12Gi", isOnNFS: true, settings: ["demand.keys=1M"])
+        #expect(try model(of: cluster).undrainableWorkers == [])
+        #expect(try model(of: cluster, adding: ["cpu-request=900m"]).undrainableWorkers?.count == 2)
+    }
+
+    @Test("A free setting is named with the time that it gains, and the sizes are round")
+    func deferral() throws {
+        let cluster = DrawnCluster(
+            workerMemory: "30Gi", settings: ["demand.keys=8M", "demand.growth=10%/month", "maxmemory=600mb"], months: 24
+        )
+        let result: CapacityResult = try cluster.answer()
+        let free: CapacityCure = try #require(result.order?.deferral)
+        let months: Double? = try cluster.answer(adding: #require(free.set)).limits.compactMap(\.months).min()
+        #expect(free.changes?.map(\.resource) == ["maxmemory"] && abs((months ?? 0) - (free.months ?? 99)) < 0.2)
+        #expect(result.cures?.first?.serverMemory.truncatingRemainder(dividingBy: 0x1p30) == 0)
+    }
+
+    @Test("Workers without a price are not free")
+    func prices() throws {
+        let cluster = DrawnCluster(
+            isApart: true, settings: ["demand.keys=50M", "demand.writes=5k", "demand.prices.memory=3"])
+        #expect(try cluster.answer().cures?.first?.workers == 6)
+    }
+
+    @Test("No event stops recovering, and one that gets slower is named")
+    func slowerEvent() throws {
+        let cluster = DrawnCluster(
+            workerMemory: "30Gi", simulatesEvents: true,
+            settings: ["demand.keys=100k", "demand.reads=100k", "demand.growth=10%/month", "appendonly=yes"], months: 12
+        )
+        let cautions: [String] = try #require(cluster.answer().order?.cautions)
+        #expect(cautions.count == 1 && cautions[0].contains("more downtime"), "\(cautions)")
+    }
+}
