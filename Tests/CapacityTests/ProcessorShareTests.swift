@@ -103,7 +103,7 @@ struct ProcessorShareTests {
         let (before, after) = (free.model.environment.process, crowded.model.environment.process)
         #expect((after.loading.mean / before.loading.mean * Self.half - 1).magnitude < 0.01)
         #expect((after.tickCost.mean / before.tickCost.mean * Self.half - 1).magnitude < 0.01)
-        #expect(crowded.assumed.contains { $0.text.contains("gets 51 % of a core") })
+        #expect(crowded.assumed.contains { $0.text.contains("gets 50.6 % of a core") })
         // Two servers without any request: 4 cores × 1 of 119, halved.
         let starved = try Self.model("").read(Self.busy("1")).withDataset
         #expect(starved.assumed.contains { $0.text.contains("gets 1.7 % of a core") })

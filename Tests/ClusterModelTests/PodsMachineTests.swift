@@ -120,7 +120,7 @@ struct PodsMachineTests {
             [(0, .crashNode(.node("node1"), duration: 60 * PodsReference.second))], horizon: 250)
         let outcome = simulation.replicate(0)
         let pods = try world(simulation).pods
-        #expect(outcome.recovered)
+        #expect(outcome.servesAgain && outcome.absences.allSatisfy { $0.reason == .oldMasterAddress })
         #expect(pods.allSatisfy { $0.incarnation == 0 && $0.ready })
         #expect([0, 3, 5].map { pods[$0].address }.sorted() == ["10.244.1.81", "10.244.1.82", "10.244.1.83"])
     }
@@ -131,7 +131,7 @@ struct PodsMachineTests {
             [(0, .crashNode(.node("node1"), duration: 400 * PodsReference.second))], horizon: 700,
             ["environment.kubernetesTimings.reboot=10s"])
         let story = simulation.trace(run: 0)
-        #expect(story.outcome.recovered)
+        #expect(story.outcome.servesAgain)
         let pods = try world(simulation).pods
         #expect(pods.map(\.incarnation) == [1, 0, 0, 1, 0, 1])
         let created = [0, 3, 5].flatMap { story.times("is created", of: $0) }
@@ -160,7 +160,7 @@ struct PodsMachineTests {
             [(0, .crashNode(.node("node2"), duration: 20 * PodsReference.second))], horizon: 150,
             ["environment.kubernetesTimings.reboot=10s"])
         let stories = (0..<8).map { simulation.trace(run: $0) }
-        #expect(stories.allSatisfy { $0.outcome.recovered })
+        #expect(stories.allSatisfy { $0.outcome.servesAgain } && !stories.allSatisfy { $0.outcome.recovered })
         let stranded = stories.count { !$0.times("still follows 10.244.2.52", of: 4).isEmpty }
         let synchronised = stories.count { !$0.times("in sync", of: 4).isEmpty }
         #expect(stranded > 0 && synchronised > 0 && stranded + synchronised == 8, "\(stranded), \(synchronised)")

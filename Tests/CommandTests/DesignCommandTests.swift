@@ -59,7 +59,7 @@ struct DesignCommandTests {
         #expect(run.status == 3 && run.output.contains("not enough to decide lose-worker"), "\(run)")
     }
 
-    @Test("An existing cluster gets only the change that its goal needs")
+    @Test("An existing cluster gets only the changes that its goal needs")
     func smallestChange() throws {
         let scratch = try Scratch()
         try scratch.write("my.yaml", ClusterDump().text)
@@ -68,7 +68,8 @@ struct DesignCommandTests {
         let run = try Tool.shell(
             "\"$REHEARSE\" capacity my.yaml nodes.txt --goal lose-worker:15s --patch fix -o json", in: scratch.url)
         let changes = try #require(try run.object()["changes"] as? [[String: Any]])
-        #expect(run.status == 0 && changes.count == 1, "\(run)")
+        // With the new pairs, an upgrade of the workers can leave a replica out of sync unless a PDB slows it down.
+        #expect(run.status == 0 && changes.count == 2 && run.output.contains("without pdb"), "\(run)")
         #expect((changes.first?["apply"] as? [String])?.contains { $0.contains("CLUSTER REPLICATE") } == true)
     }
 

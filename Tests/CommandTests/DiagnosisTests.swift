@@ -25,7 +25,7 @@ struct DiagnosisTests {
             ["node2 runs 2 of 3 masters, so no quorum is left", "node1 runs redis-app-0 and its only replica"]
         ),
         ("kill-master", ["to restart the container", "the master is back before it is marked as FAIL"]),
-        ("freeze-master count=2 for=5m", ["No failover: 2 of 3 masters are out of service at once"]),
+        ("freeze-master count=2 for=5m", ["No failover: 2 of 3 masters are affected"]),
         ("restart-all", ["new addresses at once", "rejoin restart-all"]),
         ("min-replicas-to-write=1 freeze-master", ["min-replicas-to-write is 1"]),
     ])

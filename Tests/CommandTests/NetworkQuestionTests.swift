@@ -76,7 +76,7 @@ struct NetworkQuestionTests {
     @Test func aChainWithRandomVictimsGivesEachEnding() throws {
         let text = try answer("kill-master then kill-master after=20s", runs: 24)
         #expect(text.contains("victims are random") && text.contains(/\d\d % stay down/), "\(text)")
-        #expect(text.contains("two victims share a shard, and writes never resume"), "\(text)")
+        #expect(text.contains("and its only replica"), "\(text)")
     }
 
     @Test(arguments: [

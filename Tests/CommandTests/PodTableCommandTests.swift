@@ -23,6 +23,6 @@ struct PodTableCommandTests {
         let result = try Tool.run([model.path, "--runs", "2", "--no-advice", "--fail-on", "lose-worker"])
         let text = result.output.replacing(/\s+/, with: " ")
         #expect(result.status == 2)
-        #expect(text.contains("without big, no quorum") && text.contains("without small, a shard has no"), "\(text)")
+        #expect(text.contains("host big runs 2 of 3 masters") && text.contains("host small runs"), "\(text)")
     }
 }

@@ -32,7 +32,7 @@ struct RunScreenTests {
     }
 
     @Test func aRestartThatComesFirstIsExplained() throws {
-        #expect(try run("kill-master").contains("No replica is promoted: the container restarts before"))
+        #expect(try run("kill-master").contains("to restart the container"))
         #expect(try !run("lose-pod").contains("restarts before"))
     }
 

@@ -129,7 +129,7 @@ struct RunTests {
 
     @Test("The table leads with the answer")
     func table() throws {
-        let result = try run("--replications", "3")
+        let result = try run("--replications", "3", "-o", "wide")
         let answer = try #require(result.output.range(of: "A replica is promoted"))
         let stages = try #require(result.output.range(of: "After the fault"))
         #expect(answer.lowerBound < stages.lowerBound)

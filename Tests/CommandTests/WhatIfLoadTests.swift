@@ -29,7 +29,7 @@ struct WhatIfLoadTests {
         (Tool.twoNodes, "data=2x", [" needs ", "Try: rehearse capacity"]),
         (Tool.twoNodes, "shards=4", ["reshards 25 % of the slots", "rehearse diff"]),
         (Tool.twoNodes, "version=redis:8", ["restarts every pod", "rehearse diff"]),
-        (Tool.twoNodes, "kill-node", ["lasting fix", "plan kill-node"]),
+        (Tool.twoNodes, "kill-node", ["Best fix: add a worker", "workers=+1 kill-node"]),
         (Tool.twoNodes, "timeout=2s,15s", ["with timeout=2s,", "(better)", "(WORSE)", "With timeout=2s: "]),
     ])
     func answers(model: String, words: String, phrases: [String]) throws {

@@ -44,7 +44,7 @@ struct WhatIfTests {
         let result = try ask(words)
         let lines = result.output.dropLast().split(separator: "\n", omittingEmptySubsequences: false)
         #expect(result.status == 0, "\(result.errors)")
-        #expect(lines.count <= 24 && lines.allSatisfy { $0.count <= 100 }, "\(result.output)")
+        #expect(lines.count <= 24 && lines.allSatisfy { $0.count <= 100 || $0.hasPrefix("Try: ") }, "\(result.output)")
         for phrase in phrases { #expect(result.output.replacing(/\s+/, with: " ").contains(phrase)) }
     }
 

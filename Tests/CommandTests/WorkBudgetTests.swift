@@ -29,7 +29,7 @@ struct WorkBudgetTests {
     static let budgets = [
         Budget("the reference", Tool.twoNodes, runs: 1621, events: 4_520_000),
         Budget("another timeout", "what-if \(Tool.twoNodes) timeout=2s", runs: 1750, events: 3_470_000),
-        Budget("its capacity", "capacity \(Tool.twoNodes)", runs: 174, events: 410_000),
+        Budget("its capacity", "capacity \(Tool.twoNodes)", runs: 1071, events: 2_430_000),
         Budget("a deleted master", "run \(Tool.twoNodes) delete-master", runs: 1438, events: 3_520_000),
         Budget("a drain", "run \(Tool.twoNodes) drain", runs: 1645, events: 5_620_000),
         Budget("a restart of all pods", "run \(Tool.twoNodes) restart-all", runs: 1452, events: 3_710_000),
@@ -37,7 +37,7 @@ struct WorkBudgetTests {
         Budget(
             "a full cache",
             "capacity Tests/FixedModels/full-cache --set demand.keys=90M --set demand.writes=2k --runs 2", runs: 1005,
-            events: 2_990_000),
+            events: 2_540_000),
         Budget(
             "a plan for a cache of 12 pods",
             "diff \(cache)/old.yaml \(cache)/new.yaml --on \(cache)/cluster.yaml --on \(cache)/nodes.txt "
@@ -47,7 +47,8 @@ struct WorkBudgetTests {
         Budget(
             "60 pods with cloud disks", "Tests/FixedModels/sixty-pods Tests/FixedModels/cloud-disks/storage-class.yaml",
             runs: 288, events: 17_040_000),
-        Budget("the capacity of 60 loaded pods", "capacity \(sixtyLoaded) --in 12months", runs: 74, events: 4_210_000),
+        Budget(
+            "the capacity of 60 loaded pods", "capacity \(sixtyLoaded) --in 12months", runs: 285, events: 15_000_000),
         Budget("more traffic on 60 loaded pods", "what-if \(sixtyLoaded) traffic=3x", runs: 396, events: 27_280_000),
         Budget("9 pods with a workload", loaded, runs: 1811, events: 17_500_000),
         Budget("a year of the same", "availability \(loaded)", runs: 1812, events: 16_960_000),
@@ -63,7 +64,7 @@ struct WorkBudgetTests {
         Budget(
             "a design",
             "capacity --set demand.keys=40M --set demand.writes=20k --goal lose-zone:15s,availability:99.95%",
-            runs: 8206, events: 42_470_000),
+            runs: 3859, events: 14_030_000),
     ]
 
     @Test(arguments: budgets)

@@ -22,7 +22,7 @@ struct FindingTests {
         for expected in [
             "one of the 2 workers always holds at least 2 of the 3 masters",
             "a master can share a worker with its only replica (such as redis-app-0 and redis-app-3): with "
-                + "probability 75 %",
+                + "probability 75.0 %",
             "preferred anti-affinity on kubernetes.io/hostname can't be satisfied: 6 pods, 2 domains",
             "the only NFS server for all volumes is node master, the control plane node", "appendonly on NFS",
             "no PodDisruptionBudget", "MOVED then redirects it to pod addresses", "save points are on",

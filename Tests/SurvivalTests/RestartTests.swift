@@ -43,7 +43,7 @@ struct RestartTests {
             isPublished, "readinessProbe: {tcpSocket: {port: 6379}}"
         )
         let result = try outcome(manifests.model().read(), .deletePod(.all, graceSeconds: nil), seconds: 120)
-        #expect(result.recovered == isPublished)
+        #expect(result.servesAgain == isPublished)
     }
 
     @Test(arguments: [

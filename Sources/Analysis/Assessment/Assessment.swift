@@ -95,10 +95,14 @@ package final class Assessment: Sendable {
     {
         let singleFaultClass = FaultClass(members: [fault], simulated: [fault])
         var runs = try sample(singleFaultClass, of: fault.kind)
-        for run in suspects.filter({ $0 >= runs.count }) {
+        let chosen: [Int] = suspects.filter { $0 >= runs.count }
+        for run in chosen {
             runs.append(try store(of: fault.kind).faultRun(of: fault, run: run))
         }
-        return try triesFullest ? separateWithFullest(singleFaultClass, runs)[0] : separate(singleFaultClass, runs)[0]
+        var result: FaultResult =
+            try triesFullest ? separateWithFullest(singleFaultClass, runs)[0] : separate(singleFaultClass, runs)[0]
+        result.hasChosenRuns = !chosen.isEmpty
+        return result
     }
 
     /// The results from a fixed number of runs, to compare with those of another model.

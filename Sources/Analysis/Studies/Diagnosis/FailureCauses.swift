@@ -25,7 +25,8 @@ extension CauseReader {
         if let failure = outcome.obstacle.resyncFailure { return cause(of: failure, in: outcome) }
         switch outcome.obstacle {
         case .neverFormed, .replicasRefused: return defect ?? fallback
-        case .storageAway: return storageLoss
+        // A worker that is cut off loses its NFS too, but that is not why its clients wait.
+        case .storageAway where outcome.lastDelay?.hindrance?.workers.isEmpty != false: return storageLoss
         case .addressesLost:
             return Cause("newAddresses", "the \(serverNoun)s get new addresses at once, and can't find each other")
         case .tooFewReplicas: return tooFewReplicas(of: outcome.lastDelay?.server)
@@ -94,7 +95,7 @@ extension CauseReader {
                 servers.count >= shardCount ? "all masters" : "\(servers.count) of \(shardCount) masters"
             let away: String =
                 servers.count == 1
-                ? "\(master) is 1 of only \(shardCount) masters" : "\(masters) are out of service at once"
+                ? "\(master) is 1 of only \(shardCount) masters" : "\(masters) are affected"
             cause.text = "\(placeThatRuns(workers).map { "\($0) \(masters)" } ?? away), so no quorum is left"
             if shardCount == 1 { cause.text = "\(master) is the only master, so none is left to elect a replica" }
         case .shardDown:
@@ -153,7 +154,9 @@ extension CauseReader {
             shards.count >= shardCount ? "all keys are lost" : "keys are lost (\(shards.count) of \(shardCount) shards)"
         let hasSurvivor: Bool = !model.shape.replicas(of: first).allSatisfy(outcome.victims.contains)
         let effect: String = hasSurvivor ? ", and its replica copies that" : ""
-        let restart: String = shards.count > 1 ? "the servers restart empty" : "\(name(first)) restarts empty\(effect)"
+        let restart: String =
+            shards.count > 1
+            ? "the servers restart empty" : "\(outcome.promoted ? "a master" : name(first)) restarts empty\(effect)"
         if !model.conf.appendOnly, !model.conf.savePoints {
             return Cause(
                 "noPersistence", "\(loss): with appendonly and save off, \(restart)", servers: shards,

@@ -101,6 +101,9 @@ extension Diagnosis {
             && slowest.avoidableDowntime > limit
         self.init(downtimeOf: isTail ? slowest : typical, model)
         if isTail { prepend("in the slowest run, ") }
+        if !isTail, !result.kind.isPlanned, result.runs.contains(where: \.outcome.promoted) {
+            noFailover = noFailover.map { "in a typical run, \($0)" }
+        }
     }
 
     /// A failover and a quick restart can take equally long, so the median run itself may be an unusual one. This is
@@ -145,7 +148,8 @@ extension Diagnosis {
             var cause: Cause = cause
             // The number of runs differs between commands, and adds nothing if nearly all fail.
             if 10 * runs < 9 * result.runs.count {
-                cause.text = "in \(runs) of \(result.runs.count) runs, \(cause.text)"
+                cause.text =
+                    "in \(result.hasChosenRuns ? "some" : "\(runs) of \(result.runs.count)") runs, \(cause.text)"
             }
             return cause
         }

@@ -42,7 +42,7 @@ struct FixSearch {
 
     /// Other steps of the plan have titles of their own.
     private static let titles: [String: String] = [
-        "plan": "apply the overview's plan", "hook": "fail over in a preStop hook",
+        "hook": "fail over in a preStop hook",
         "probe": "make readiness wait for the sync",
         "pdb": "add a PodDisruptionBudget", "pdb=1": "let the PodDisruptionBudget allow one eviction",
         "workers=+1": "add a worker, and spread the pods and roles", "zones=3": "spread the workers over 3 zones",
@@ -83,6 +83,12 @@ struct FixSearch {
         }
         guard let best else {
             if result.needsCure { return EventFix(text: "No change that Rehearse tried prevents this.") }
+            if ["diskFull", "frozen", "cutOff", "storageAway"].contains(diagnosis.cause),
+                result.downtime.p50.value > limit
+            {
+                return EventFix(
+                    text: "No change that Rehearse tried helps. Writes wait until the fault ends, so alert on it.")
+            }
             let isFine: Bool = result.downtime.p99.value <= limit
             let verdict: String = isFine ? "That is within the usual limit of \(Phrase.setting(limit)). " : ""
             return EventFix(text: "\(verdict)No change that Rehearse tried shortens it much.")
@@ -139,7 +145,11 @@ struct FixSearch {
         case .failure: guard cluster.model.isOnNFS, !state.model.isOnNFS else { return nil }
         }
         let titles: [String] = effective.map { word in
-            Self.titles[word] ?? steps.first { $0.name == word }?.after ?? "set \(word)"
+            if word == "plan" {
+                let ids: [String] = changed.description.settings.dropFirst(changed.settings.count).map(\.name)
+                return "apply the overview's plan (\(ids.joined(separator: ", ")))"
+            }
+            return Self.titles[word] ?? steps.first { $0.name == word }?.after ?? "set \(word)"
         }
         return Trial(words: effective, titles: titles, result: after)
     }

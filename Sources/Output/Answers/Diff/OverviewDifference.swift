@@ -1,4 +1,5 @@
 import Assessment
+import ClusterModel
 package import Results
 import Survival
 import Wording
@@ -124,7 +125,7 @@ package struct OverviewDifference {
             id: new.id, words: subject(new), verdict: isWorse ? .worse : .better, before: phrase(old),
             after: phrase(new),
             undecided: new.isUndecided)
-        if new.status == .down, old.status != .down { change.becomesDown = true }
+        if new.status == .down, old.status != .down, !failsByChance(new, unlike: old) { change.becomesDown = true }
         let isAsQuick = new.ends == old.ends && !isSlower(new, than: old)
         if isWorse, old.verdict.verdict == .survives, new.verdict.verdict == .undecided, isAsQuick {
             change.becomesUndecided = true
@@ -167,6 +168,16 @@ package struct OverviewDifference {
             than: SampledFigure(before, scale: 1e-3), as: .downtime(of: nil, limit: 0))
     }
 
+    /// Any restart can leave a replica at its master's old address. Up to three such runs against none don't show that
+    /// the change is the cause: by chance alone, three fall on the same side one time in four.
+    private static func failsByChance(_ event: Event, unlike other: Event) -> Bool {
+        let failures: Int = event.downtime.count - event.survived.count
+        return event.diagnosis?.cause == Absence.Reason.oldMasterAddress.rawValue && event.status == .down
+            && other.status != .down
+            && other.verdict.verdict != .fails && event.downtime.unended == 0 && failures <= 3
+            && 2 * failures < event.downtime.count
+    }
+
     private static func losesMoreKeys(_ new: Event, than old: Event) -> Bool {
         old.withoutKeys?.value == 0 && losesKeysInMostRuns(new)
     }
@@ -189,6 +200,9 @@ package struct OverviewDifference {
             if status == .unknown, old.verdict.verdict == nil { status = .ok }
             // "Close to the limit" counts as OK, because a single slow run can make that difference.
             return ClusterOverview.Status.allCases.firstIndex(of: status == .close ? .ok : status) ?? 0
+        }
+        if failsByChance(new, unlike: old) || failsByChance(old, unlike: new) {
+            return isSlower(new, than: old) ? true : nil
         }
         if (old.status == .down) != (new.status == .down) { return new.status == .down }
         // More evidence for the same outage is no regression.

@@ -155,7 +155,7 @@ package struct RunRequest {
         let event: [String] =
             [scenario.name]
             + scenario.parameters.map { "\($0.name)=\($0.value)" }.filter {
-                !$0.hasSuffix("=never") && !$0.hasSuffix("=forever")
+                input.overrides.contains("scenario.\($0)") || !($0.hasSuffix("=never") || $0.hasSuffix("=forever"))
             }
         var search = FixSearch(
             options: options, input: input.replacing(overrides: report.modelOverrides), today: loaded, words: event,

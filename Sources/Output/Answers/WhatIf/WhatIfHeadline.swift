@@ -22,7 +22,9 @@ struct WhatIfHeadline {
 
     init(today: WhatIfSide.Results, alternative: WhatIfSide.Results) {
         headlineOfToday = today.diffSide.overview.headline
-        standingProblem = alternative.standingProblem
+        let isOld: Bool =
+            today.standingProblem != nil && today.report.study.assessment !== alternative.report.study.assessment
+        standingProblem = alternative.standingProblem.map { isOld ? "with or without the change, \($0)" : $0 }
         if today.report.study.assessment.overload == nil {
             overload = alternative.report.study.assessment.overload?.verdict
         }

@@ -19,7 +19,7 @@ import Wording
 package struct WhatIfSurvey {
     private static let maxCorrections: Int = 8
     private static let repairedRolesAssumption: String =
-        "today's roles are made safe too, as by the steps replicate and failover"
+        "today's roles are made safe too, so the first column is better than your cluster is now"
 
     private let options: StudyOptions
     /// The question as command-line arguments, such as `timeout=2s` and `drain`.
@@ -112,6 +112,23 @@ package struct WhatIfSurvey {
         return (result, comparisons[0].folder)
     }
 
+    /// The baseline is simulated once for all alternatives, and only if one of them is possible.
+    private func simulate(_ baseline: WhatIfSide, and sides: [WhatIfSide], isPossible: [Bool], sets: [String]?) throws
+        -> (today: WhatIfSide.Results?, alternatives: [WhatIfSide.Results?])
+    {
+        guard isPossible.contains(true) else { return (nil, sides.map { _ in nil }) }
+        let hasChange: Bool = baseline.question.hasChange
+        let changedSides: [WhatIfSide] = hasChange ? zip(sides, isPossible).filter(\.1).map(\.0) : []
+        var pending: ArraySlice<WhatIfSide.Results> = try baseline.simulate(
+            and: changedSides, with: overviewSurvey, sets: sets)[...]
+        let today: WhatIfSide.Results? = pending.popFirst()
+        let simulated: [WhatIfSide.Results?] = isPossible.map { isPossible in
+            guard isPossible else { return nil }
+            return hasChange ? pending.popFirst() : today
+        }
+        return (today, simulated)
+    }
+
     /// Compares every alternative with today's version of one cluster.
     ///
     /// - Parameter sets: the StatefulSets that select the cluster; nil if the input has only one.
@@ -129,18 +146,8 @@ package struct WhatIfSurvey {
         let baselineSide = WhatIfSide(baseline, question)
         let sides = alternatives.map { WhatIfSide($0.loaded, question) }
         let sideEffects = SideEffects(of: question, today: baseline, overviewSurvey, sets: sets)
-        // The baseline is simulated once for all alternatives, and only if one of them is possible.
         let isPossible = alternatives.map { $0.description.obstacle == nil }
-        let changedSides: [WhatIfSide] = question.hasChange ? zip(sides, isPossible).filter(\.1).map(\.0) : []
-        var pending: ArraySlice<WhatIfSide.Results> = []
-        if isPossible.contains(true) {
-            pending = try baselineSide.simulate(and: changedSides, with: overviewSurvey, sets: sets)[...]
-        }
-        let today: WhatIfSide.Results? = pending.popFirst()
-        let simulated: [WhatIfSide.Results?] = isPossible.map { isPossible in
-            guard isPossible else { return nil }
-            return question.hasChange ? pending.popFirst() : today
-        }
+        let (today, simulated) = try simulate(baselineSide, and: sides, isPossible: isPossible, sets: sets)
         let tradeOffs = today.map { TradeOffs(today: $0, alternatives: simulated.compactMap(\.self)) }
         var comparison = Comparison(reports: ([today] + simulated).compactMap { $0?.report })
         for (index, alternative) in alternatives.enumerated() {

@@ -37,6 +37,13 @@ struct EventTable {
         }
     }
 
+    /// The event's column shows its lost keys, and an earlier line has their cause.
+    private func repeatsLostKeys(_ index: Int) -> Bool {
+        let event: ClusterOverview.Event = events[index]
+        return showsLostKeys && event.lostShards != nil && event.verdict.harm == "keysLost"
+            && events[..<index].contains { $0.diagnosis?.cause == event.diagnosis?.cause }
+    }
+
     var lines: [StyledLine] {
         guard !events.isEmpty else { return [] }
         let figures = figures
@@ -53,6 +60,7 @@ struct EventTable {
                     continue
                 }
             }
+            if repeatsLostKeys(index) { continue }
             var clauses = [event.mainExplanation, event.subjectClause(beside: names[index])]
             if !isWide { clauses.insert(event.limitClause, at: 0) }
             let explanation = clauses.compactMap(\.self).joined(separator: "; ")

@@ -36,17 +36,21 @@ package struct OverviewScreen {
         return heading + table + notes.flatMap { labelled($0.label, $0.style, $0.text) }
     }
 
-    /// The forecasts, the plan and the next command. If the screen is full, the clients and then the warnings that the
+    /// The forecasts, the plan and the next command. If the screen is full, the clients and then the risks that the
     /// plan leaves are shown only by `-o wide`.
     var laterLines: [StyledLine] {
         let room: Int = Self.height - eventLines.count
-        let versions: [[StyledLine]] = [(true, true), (false, true), (false, false)].map { hasClients, hasWarnings in
+        func lines(hasClients: Bool = false, risks: [ClusterOverview.Status]) -> [StyledLine] {
             let forecastLines = forecasts(hasClients: hasClients)
-            let closingLines = plan(hasWarnings: hasWarnings) + assumptions + samplingCaveat + nextSteps
+            let closingLines = plan(risks: risks) + assumptions + samplingCaveat + nextSteps
             let hasRoomForBlankLine = forecastLines.count + closingLines.count < room
             return forecastLines + (hasRoomForBlankLine ? [StyledLine()] : []) + closingLines
         }
-        return versions.first { $0.count <= room } ?? versions[versions.count - 1]
+        let all: [ClusterOverview.Status] = ClusterOverview.Status.allCases
+        let versions: [[StyledLine]] = [
+            lines(hasClients: true, risks: all), lines(risks: all), lines(risks: [.down]), lines(risks: []),
+        ]
+        return versions.first { $0.count <= room } ?? lines(risks: [.down])
     }
 
     static func whereFilesAre(_ patch: String?) -> String {
@@ -130,7 +134,7 @@ package struct OverviewScreen {
     private func forecasts(hasClients: Bool) -> [StyledLine] {
         let year = cluster.year.map {
             "\(YearFormat.time(minutes: $0.downtimeMinutes)) of downtime (\(YearFormat.availability($0.availability)) "
-                + "available)\($0.estimateClause). More: rehearse availability"
+                + "available)\($0.estimateClause).\(hasClients ? " More: rehearse availability" : "")"
         }
         // Two lines, less the room that wrapping wastes.
         let clients = hasClients ? cluster.applicationLine(room: 2 * (width - labelWidth) - 12) : nil
@@ -144,13 +148,13 @@ package struct OverviewScreen {
         ].flatMap(\.self)
     }
 
-    private func plan(hasWarnings: Bool) -> [StyledLine] {
+    private func plan(risks: [ClusterOverview.Status]) -> [StyledLine] {
         guard var plan = cluster.plan else { return [] }
         let outcome = plan.outcome(yearBefore: cluster.year, hasSteps: !cluster.fixes.isEmpty)
         let steps = cluster.fixes.flatMap {
             labelled("[\($0.id)]", .good, cluster.line(for: $0, width: width - 4), indent: 4)
         }
-        if !hasWarnings { plan.left.removeAll { $0.status != .down } }
+        plan.left.removeAll { !risks.contains($0.status) }
         var remarks = (plan.cautions ?? []) + plan.leftovers
         if !isRolloutCheap, let rollout = plan.rollout { remarks.append(rollout) }
         remarks += plan.notes

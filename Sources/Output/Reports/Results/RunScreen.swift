@@ -66,7 +66,8 @@ struct RunScreen {
         if details.contains(.storage) { sideEffects += [costs.stalls, costs.falseFailovers] }
         if details.contains(.reads) { sideEffects.append(costs.reads) }
         if details.contains(.assumptions) { sideEffects += [costs.emptyDataset, costs.minReplicas] }
-        return [downtime] + page.causes.map { .paragraph($0) } + lines(linesAboveOutcomes) + page.ends.blocks
+        return [downtime] + (page.causes.isEmpty ? [] : [.paragraph(page.causes.joined(separator: " "))])
+            + lines(linesAboveOutcomes) + page.ends.blocks
             + lines(sideEffects)
     }
 

@@ -5,7 +5,7 @@ package struct RunResult: CommandResult {
     package struct Probabilities: Codable, Sendable {
         /// The runs in which a replica is promoted.
         package var promoted: ShareValue
-        /// The runs that end with every slot accepting writes, and `cluster_state:ok` on every running server.
+        /// The runs that end with all slots writable, `cluster_state:ok` everywhere, and no server stuck.
         package var recovered: ShareValue
         /// The runs that recover, but leave some master without a replica in sync.
         package var withoutReplica: ShareValue

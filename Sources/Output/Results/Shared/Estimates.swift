@@ -39,7 +39,7 @@ package struct ShareValue: IntervalEstimate, Codable, Sendable {
 
 /// The fractions of runs that end with every slot served, and with something missing.
 package struct AftermathShares: Codable, Sendable {
-    /// The runs that end with every slot accepting writes, and `cluster_state:ok` on every running server.
+    /// The runs that end with all slots writable, `cluster_state:ok` everywhere, and no server stuck.
     package var recovered: ShareValue
     /// The runs that recover, but leave some master without a replica in sync.
     package var withoutReplica: ShareValue

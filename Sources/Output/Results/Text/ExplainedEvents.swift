@@ -8,7 +8,9 @@ extension DiffResult.Cluster {
         let worstFirst: [DiffResult.Figure] =
             worse.filter { $0.after.isDown == true } + worse.filter { $0.after.isDown != true }
         guard worse.isEmpty, alternative != nil else { return worstFirst }
-        return events.filter { $0.verdict == .better }.prefix(1) + events.filter { $0.after.isDown == true }
+        let better: [DiffResult.Figure] = events.filter { $0.verdict == .better }
+        let cured: [DiffResult.Figure] = better.filter { $0.before.isDown == true && $0.after.isDown != true }
+        return Array((cured + better).prefix(1)) + events.filter { $0.after.isDown == true }
     }
 
     /// A paragraph for each of those events. Of unnamed events with the same cause, only the first has one.
@@ -22,6 +24,12 @@ extension DiffResult.Cluster {
             if headline.contains(diagnosis.text) { return nil }
             if named == 1 { return "Why: \(diagnosis.paragraph)" }
             diagnosis.remains = nil
+            if named == 0, event.verdict == .better, let before = event.before.diagnosis {
+                return "Why \(event.id) improves: without the change, \(before.brief). With it, \(diagnosis.brief)."
+            }
+            if named == 0, event.verdict == nil, alternative?.label.isEmpty == false {
+                return "The change does not help \(event.id): \(diagnosis.text)."
+            }
             return "Why (\(event.id)): \(diagnosis.paragraph)"
         }
     }

@@ -165,6 +165,9 @@ extension ClusterSimulation {
         hasDatasets && (0..<count).contains { isLoadingData($0) || processes[$0].shutdownRequested }
     }
 
+    /// Its last full resync has exceeded a buffer or a memory limit.
+    func hasFailedResync(_ p: Int) -> Bool { links[p].flow.failures > 0 }
+
     /// The server loads its files, or is in a full resync.
     func isLoadingData(_ p: Int) -> Bool {
         processes[p].state == .loading || (processes[p].state == .running && links[p].state.awaitsDataset)

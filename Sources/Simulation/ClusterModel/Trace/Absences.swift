@@ -8,12 +8,8 @@ extension ClusterSimulation {
     /// After this many failed starts in a row, the kubelet's back-off is minutes long.
     private static let failuresInCrashLoop: Int = 5
 
-    /// Some server is in a step of its return that ends by itself. One that is stopped again and again does not count.
-    package var hasReturningServer: Bool {
-        (0..<count).contains {
-            absence(of: $0)?.outlook == .returning && comebacks[$0].failuresInRun < Self.failuresInCrashLoop
-        }
-    }
+    /// Some server is in a step of its return that ends by itself.
+    package var hasReturningServer: Bool { (0..<count).contains { absence(of: $0)?.outlook == .returning } }
 
     /// Some server starts its load or its full resync over and over, so the cluster will never settle.
     package var isInLoop: Bool {
@@ -35,7 +31,7 @@ extension ClusterSimulation {
         if let reason = reasonImposedByEvent(on: p) { return Absence(server: p, reason: reason, outlook: .keptAway) }
         if let blocked = blockedPod(p) { return blocked }
         if let reason = lastingSetback(of: p) { return Absence(server: p, reason: reason, outlook: .stuck) }
-        if processes[p].state == .running, hasOngoingStep(of: .networkFault) {
+        if processes[p].state == .running, !followsOldAddress(p), hasOngoingStep(of: .networkFault) {
             return Absence(server: p, reason: .cutOff, outlook: .keptAway)
         }
         if let reason = stepOfReturn(of: p) { return Absence(server: p, reason: reason, outlook: .returning) }
@@ -99,8 +95,12 @@ extension ClusterSimulation {
 
     private func lastingSetback(of p: Int) -> Absence.Reason? {
         if processes[p].isRenamed { return .newNodeID }
-        if links[p].flow.failures > 0 { return .resyncLoop }
-        if comebacks[p].failures > 1 { return comebacks[p].setback }
+        if hasFailedResync(p) { return .resyncLoop }
+        if comebacks[p].failures > 1 || comebacks[p].failuresInRun >= Self.failuresInCrashLoop {
+            // A server that has started has got the lock.
+            let isOver: Bool = comebacks[p].setback == .lockedFiles && processes[p].isAlive
+            if !isOver { return comebacks[p].setback }
+        }
         if processes[p].state == .running { return isRefused(p) ? .refusedByMaster : nil }
         return processes[p].state == .absent && pods?.overlooksExit(p) == true ? .unnoticedExit : nil
     }
@@ -111,7 +111,7 @@ extension ClusterSimulation {
         case .frozen: return .fullResync
         case .running:
             if processes[p].shutdownRequested { return .shutdown }
-            return links[p].state.awaitsDataset ? .fullResync : nil
+            return isLoadingData(p) ? .fullResync : nil
         case .absent:
             guard let pod = pods?.pods[p] else { return workerIsLost(of: p) ? .workerLost : .restart }
             if pod.phase == .running { return .restart }

@@ -83,7 +83,7 @@ extension ClusterSimulation {
         let awayMasters: [Int] = masters.filter { !takesPart($0) }.sorted()
         if !Quorum(of: masters.count).isKept(losing: awayMasters.count) { return hindrance(.noQuorum, awayMasters) }
 
-        let replicas: [Int] = (0..<count).filter { $0 != master && links[$0].shard == links[master].shard }
+        let replicas: [Int] = (0..<count).filter { $0 != master && areInOneShard($0, master) }
         let shard: [Int] = [master] + replicas
         if replicas.isEmpty { return hindrance(.noReplica, shard) }
         let running: [Int] = replicas.filter(takesPart)
