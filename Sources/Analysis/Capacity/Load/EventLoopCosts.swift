@@ -4,7 +4,7 @@ import Glibc
 ///
 /// The unit is the time to read one request from a socket and to write its reply. A measurement of a cluster gives the
 /// length of that unit, and these ratios are taken to be the same everywhere. Each is the median of what
-/// `Tests/SizeTable/event_loop_costs.py` measures with Redis 7.2, Redis 8.8 and Valkey 9.1.
+/// `Tests/Sizing/event_loop_costs.py` measures with Redis 7.2, Redis 8.8 and Valkey 9.1.
 package enum EventLoopCosts {
     /// One turn of the loop: waking up, polling the sockets, and the work before it sleeps again. This is its cost
     /// after 100 µs of idle time, as on a server at about a tenth of its throughput.

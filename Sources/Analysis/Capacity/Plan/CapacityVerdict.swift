@@ -43,6 +43,8 @@ extension [LimitForecast] {
     package var mostUrgent: LimitForecast? {
         let ordered: [LimitForecast] = byDate.filter { $0.limit.kind != .eviction }
         let exceeded: [LimitForecast] = ordered.filter { $0.isExceeded && $0.limit.kind == .hard }
-        return exceeded.ofFormulas.first ?? exceeded.first ?? ordered.first
+        // A limit with less than 10 % of room is urgent even if nothing grows towards it.
+        let close: LimitForecast? = ordered.first { $0.factor < 1.1 || ($0.months ?? .infinity) < 1 }
+        return exceeded.ofFormulas.first ?? exceeded.first ?? close ?? ordered.first
     }
 }

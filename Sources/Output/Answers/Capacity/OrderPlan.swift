@@ -37,6 +37,7 @@ struct OrderPlan {
         guard !SizedResource.ofWorker.contains(where: { change.sizes[$0] != nil }) else {
             throw NoSafeWay("it needs larger workers; replace them first, and then run this command again")
         }
+        try refuseHarm()
         // No size may fall before the slots have moved.
         let current: Sizes = today.sizes
         change.sizes = change.sizes.filter { $0 == .replicaBuffer || ($0 != .workers && $1 > current[$0, default: 0]) }
@@ -59,6 +60,18 @@ struct OrderPlan {
             throw NoSafeWay("the edited manifests contradict the other files: \(error.diagnostics[0])")
         }
         return hardware.tasks.map { "First, \($0)." } + [folder.cost.summary, try folder.write(to: path)]
+    }
+
+    private func refuseHarm() throws {
+        if option.regressions.contains(where: { $0.effect == .stopsRecovering }) {
+            throw NoSafeWay("the cluster would no longer recover from some event; fix that first")
+        }
+        // Today's pods get the larger buffer before their memory rises.
+        guard let buffer = option.change.sizes[.replicaBuffer] else { return }
+        let growth: Double = buffer - today.sizes[.replicaBuffer, default: 0]
+        if today.limits(today.demand).contains(where: { $0.name == .memoryLimit && $0.use + growth > $0.capacity }) {
+            throw NoSafeWay("today's pods have no room for the larger replica buffer; raise their memory first")
+        }
     }
 }
 
