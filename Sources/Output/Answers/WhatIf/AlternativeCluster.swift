@@ -32,6 +32,7 @@ struct AlternativeCluster {
     private(set) var hasSaferRoles: Bool = false
     /// The question with only this alternative of each list of values.
     let words: [String]
+    let isAboutLoad: Bool
     private var input: ClusterInput
 
     init(
@@ -43,6 +44,7 @@ struct AlternativeCluster {
             words[change.position] = typed
         }
         self.words = words
+        isAboutLoad = question.isAboutLoad
         draft = try Self.draft(of: settings, question, today)
         self.input = input.replacing(overrides: AlternativeReader.merging(input.overrides, with: settings.map(\.text)))
         var stepNames = Proposal.Kind.allCases.filter(question.steps.contains).map(\.traits.id)
@@ -159,6 +161,9 @@ struct AlternativeCluster {
 
     /// The command that finds the sizes which this cluster needs.
     var capacityCommand: String { CommandText.followUp("capacity", input.arguments, input.overrides) }
+
+    /// The command that lists its findings, with their fixes.
+    var checkCommand: String { CommandText.followUp("check", input.arguments, input.overrides) }
 
     /// Whether this alternative changes today's masters or their replicas, while today's roles are unsafe and could be
     /// made safe.

@@ -172,7 +172,7 @@ package struct WhatIfSurvey {
                     let search = FixSearch(
                         options: options, input: input, today: loaded, words: alternative.words, command: command,
                         gate: gate.vouching)
-                    try addNextStep(to: &cluster, results, search)
+                    try addNextStep(to: &cluster, of: alternative, results, search)
                 }
                 headline = WhatIfHeadline(today: tradeOffs.today, alternative: results)
                 headline.hasSaferRoles = alternative.hasSaferRoles && safeRoles == nil
@@ -207,8 +207,11 @@ package struct WhatIfSurvey {
         if consequences.exceededLimit != nil { cluster.alternative?.next = alternative.capacityCommand }
     }
 
-    /// Adds the best fix to an answer about one event. Any other answer leads to such a question about its worst event.
-    private func addNextStep(to cluster: inout DiffResult.Cluster, _ results: WhatIfSide.Results, _ search: FixSearch)
+    /// Adds the best fix to an answer about one event, and a `NextStep` to an answer about all events.
+    private func addNextStep(
+        to cluster: inout DiffResult.Cluster, of alternative: AlternativeCluster, _ results: WhatIfSide.Results,
+        _ search: FixSearch
+    )
         throws
     {
         guard cluster.alternative?.next == nil, !makesPlan else { return }
@@ -219,10 +222,10 @@ package struct WhatIfSurvey {
             }
             cluster.alternative?.fix = fix
             cluster.alternative?.next = fix?.command
-        } else if cluster.alternative?.events.isEmpty == true,
-            let worst = cluster.eventsToExplain.first(where: { $0.verdict == .worse || $0.after.isDown == true })
-        {
-            cluster.alternative?.next = command(search.words + [worst.id])
+        } else if cluster.alternative?.events.isEmpty == true {
+            let step = NextStep(after: cluster, alternative, limits: results.report.limits, command: command)
+            cluster.alternative?.fix = step.advice.map { EventFix(text: $0) }
+            cluster.alternative?.next = step.command
         }
     }
 

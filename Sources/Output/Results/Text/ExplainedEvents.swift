@@ -21,14 +21,19 @@ extension DiffResult.Cluster {
             guard var diagnosis = event.after.diagnosis, causes.insert(diagnosis.cause).inserted || named > 0 else {
                 return nil
             }
-            if headline.contains(diagnosis.text) { return nil }
+            if headline.contains(diagnosis.text) {
+                return named == 1 ? diagnosis.downtime.map { "Downtime: \($0)." } : nil
+            }
             if named == 1 { return "Why: \(diagnosis.paragraph)" }
             diagnosis.remains = nil
             if named == 0, event.verdict == .better, let before = event.before.diagnosis {
-                return "Why \(event.id) improves: without the change, \(before.brief). With it, \(diagnosis.brief)."
+                // Two different stages can't be compared, so the other stages are shown too.
+                let isComparable: Bool = before.kind == .failure || before.cause == diagnosis.cause
+                let now: String = isComparable ? diagnosis.brief : diagnosis.text
+                return "Why \(event.id) improves: without the change, \(before.brief). With it, \(now)."
             }
             if named == 0, event.verdict == nil, alternative?.label.isEmpty == false {
-                return "The change does not help \(event.id): \(diagnosis.text)."
+                return "With or without the change, \(event.id) is DOWN:  \(diagnosis.text)."
             }
             return "Why (\(event.id)): \(diagnosis.paragraph)"
         }
