@@ -21,7 +21,10 @@ struct UpgradeTests {
     func inPlace() throws {
         let state = try Ring().state()
         let upgrade = try result(.upgradeWorkers, state)
-        #expect(upgrade.runs.allSatisfy { $0.isRecovered && Set($0.situations.last?.workers ?? []).count == 2 })
+        #expect(
+            upgrade.runs.allSatisfy {
+                $0.isDone && $0.outcome.servesAgain && Set($0.situations.last?.workers ?? []).count == 2
+            })
         #expect(drift(upgrade, state)?.lasting.value == 1)
     }
 

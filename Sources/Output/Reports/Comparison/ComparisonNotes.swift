@@ -36,9 +36,12 @@ struct ComparisonNotes {
         let shownIDs = table.mainRows.map(\.first.id)
         let hiddenEvents = table.allRows.filter { $0.first.kind == .event && !shownIDs.contains($0.first.id) }
         guard !hiddenEvents.isEmpty else { return nil }
-        let stillDownIDs = hiddenEvents.filter { $0.first.after.isDown == true }.map(\.first.id)
+        let down: [DiffResult.Figure] = hiddenEvents.map(\.first).filter { $0.after.isDown == true }
+        let stillDownIDs: [String] = down.filter { $0.before.isDown == true }.map(\.id)
+        let rareIDs: [String] = down.filter { $0.before.isDown != true }.map(\.id)
         return "No change in \(Phrase.count(hiddenEvents.count, "event"))."
             + (stillDownIDs.isEmpty ? "" : " Still DOWN: \(stillDownIDs.joined(separator: ", ")).")
+            + (rareIDs.isEmpty ? "" : " DOWN in too few runs to blame the change: \(rareIDs.joined(separator: ", ")).")
     }
 
     /// Details on the events that the user named, such as the state that each leaves behind.

@@ -56,7 +56,7 @@ struct WhatIfPage {
         var verdict = result.answer
         var explanation = [figures.map { "\($0)." }].compactMap(\.self).filter { !verdict.contains($0) }
         if result.answer.count > 120 {
-            verdict = figures ?? "Today's cluster, and what would change"
+            verdict = figures.flatMap { $0.count <= 150 ? $0 : nil } ?? "Today's cluster, and what would change"
             explanation = [result.answer.replacing(" \(verdict).", with: "")]
         }
         explanation += comparisons.flatMap(\.changes).map { "\($0)." }

@@ -10,7 +10,7 @@ extension DiffResult.Cluster {
         guard worse.isEmpty, alternative != nil else { return worstFirst }
         let better: [DiffResult.Figure] = events.filter { $0.verdict == .better }
         let cured: [DiffResult.Figure] = better.filter { $0.before.isDown == true && $0.after.isDown != true }
-        return Array((cured + better).prefix(1)) + events.filter { $0.after.isDown == true }
+        return Array((cured + better).prefix(1)) + events.filter { $0.before.isDown == true && $0.after.isDown == true }
     }
 
     /// A paragraph for each of those events. Of unnamed events with the same cause, only the first has one.
