@@ -16,6 +16,8 @@ def add_volumes(cluster: Cluster, kind: str, size: str = "1Gi", source: dict = C
     spec = {"storageClassName": name, "capacity": {"storage": size}, "accessModes": ["ReadWriteOnce"], **source}
     spec["persistentVolumeReclaimPolicy"] = "Delete" if source is CSI else "Retain"
     for number in range(6):
+        if source is NFS:
+            spec["nfs"] = {**NFS["nfs"], "path": f"/{name}-{number}"}
         metadata = {"name": f"{name}-{number}", "labels": {"kind": name}}
         cluster.pods.plane.call("POST", "persistentvolumes", {"metadata": metadata, "spec": spec})
     return name
