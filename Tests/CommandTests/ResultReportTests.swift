@@ -216,7 +216,7 @@ struct ResultReportTests {
     @Test("place: the probabilities, and every placement")
     func place() throws {
         let reported = try report(of: SavedResult(pinned: "place"))
-        #expect(reported.page.contains("a master shares a worker with its own replica in 75.0 % of placements"))
+        #expect(reported.page.contains("a master shares a worker with its own replica in 75 % of placements"))
         #expect(reported.page.contains("| 13 % | 1/8 | node1 node2 node2 node1 node2 node1 |"))
     }
 
