@@ -16,7 +16,7 @@ let layers: [String: [String]] = [
         "SavedText", "ContainerScripts", "InputFields", "RedisText", "Manifests", "Settings", "ModelSources",
         "PodAnalysis", "ModelFile", "Scenarios", "Patching", "HelmCharts",
     ],
-    "Simulation": ["ClusterModel", "Clients", "Experiments", "RolloutSimulation"],
+    "Simulation": ["ClusterModel", "Clients", "Experiments", "LoadSimulator", "RolloutSimulation"],
     "Analysis": [
         "Assessment", "Availability", "Studies", "Planning", "Findings", "Capacity", "Dataset", "Design", "Replay",
         "Alternatives", "FieldChanges", "Sizing",
@@ -233,19 +233,21 @@ let package = Package(
                 "CProcessor", "DiscreteEvent", "Kubernetes", "Parallelism", "Quantities", "Randomness", "RedisCluster",
                 "SystemModel",
             ]),
+        // A server's event loop under load, request by request.
+        optimised("LoadSimulator", ["ClusterModel", "DiscreteEvent", "Randomness", "RedisCluster", "SystemModel"]),
         // Required and available capacity: memory, files, traffic, threads, and simulated load.
         optimised(
             "Capacity",
             [
-                "ClusterModel", "DiscreteEvent", "Kubernetes", "Randomness", "RedisCluster", "Statistics",
-                "SystemModel",
+                "ClusterModel", "DiscreteEvent", "Indirection", "Kubernetes", "LoadSimulator", "Randomness",
+                "RedisCluster", "Statistics", "SystemModel",
             ]),
         // Measures a workload from the servers' replies, and derives the times to load and copy its dataset.
         module(
             "Dataset",
             [
-                "Capacity", "DiscreteEvent", "InputFields", "Kubernetes", "ModelFile", "RedisCluster", "RedisText",
-                "SavedText", "Settings", "SystemModel", "Wording",
+                "Capacity", "DiscreteEvent", "InputFields", "Kubernetes", "LoadSimulator", "ModelFile", "RedisCluster",
+                "RedisText", "SavedText", "Settings", "SystemModel", "Wording",
             ]),
         // Turns words such as `workers=3` into edits of the input, for `what-if` and `--set`.
         module(

@@ -7,6 +7,7 @@ import TestTraits
 import Testing
 
 @testable import Capacity
+@testable import LoadSimulator
 
 @Suite("Load by simulation", .slow)
 struct LoadTests {

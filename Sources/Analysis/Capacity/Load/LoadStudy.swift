@@ -1,4 +1,5 @@
 import ClusterModel
+package import LoadSimulator
 import RedisCluster
 package import Statistics
 package import SystemModel

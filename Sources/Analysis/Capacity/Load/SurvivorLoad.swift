@@ -1,4 +1,5 @@
 import ClusterModel
+import LoadSimulator
 import Statistics
 import SystemModel
 

@@ -1,5 +1,6 @@
 import ClusterModel
 import DiscreteEvent
+package import LoadSimulator
 import RedisCluster
 package import SystemModel
 

@@ -1,3 +1,4 @@
+package import Indirection
 import RedisCluster
 import Statistics
 package import SystemModel
@@ -7,12 +8,12 @@ package import SystemModel
 /// `demand` is today's workload. A parameter `amounts` is that workload with other numbers of keys and requests, for
 /// example after a year of growth.
 package struct CapacityModel: Sendable {
-    package private(set) var model: SystemModel
+    @Indirect package private(set) var model: SystemModel
     package private(set) var directives: SizingDirectives
     /// Bytes of each server's volume; nil if unknown.
     package let volumeBytes: Double?
-    package let site: ClusterSite
-    package let demand: Demand
+    @Indirect package private(set) var site: ClusterSite
+    @Indirect package private(set) var demand: Demand
     /// Per-key costs, which do not depend on the number of keys.
     package let costs: KeyCosts
     /// The keys at which a server begins to evict; nil if it never does.
@@ -21,11 +22,11 @@ package struct CapacityModel: Sendable {
     /// By shard: the measurements of its servers.
     private let observations: [[Demand.ObservedServer]]
     /// The workload with the speeds of saving and loading that its data and the servers' CPU allow.
-    package let speeds: Demand
+    @Indirect package private(set) var speeds: Demand
     /// The time to free one key with its elements, ns.
     let nanosecondsToFreeKey: Double
     /// The workload with the speeds that a full resync gets.
-    private let resyncSpeeds: Demand
+    @Indirect private var resyncSpeeds: Demand
     private let slotTables: SlotTables
     package let copyOnWrite: CopyOnWrite
     /// The sizes of requests, replies and replicated writes.

@@ -1,9 +1,10 @@
+package import Indirection
 import Statistics
 package import SystemModel
 
 /// The complete sizing result for a system, from which the report is built.
 package struct CapacityPlan: Sendable {
-    package let model: CapacityModel
+    @Indirect package private(set) var model: CapacityModel
     /// Each server's use under today's workload.
     package let now: [ServerUse]
     package let workers: [WorkerUse]

@@ -1,11 +1,12 @@
 import DiscreteEvent
+import Indirection
 package import SystemModel
 
 /// Derives the simulator's parameters, such as load times and resync limits, from a workload, using the formulas of
 /// `CapacityModel`. `model(at:)` is the main entry point. A parameter `amounts` is the workload to evaluate.
 package struct WorkloadModel: Sendable {
     package let workload: Workload
-    private let capacity: CapacityModel
+    @Indirect private var capacity: CapacityModel
 
     /// Nil if the model has no workload.
     package init?(_ model: SystemModel) {

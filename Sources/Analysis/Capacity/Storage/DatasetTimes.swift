@@ -1,4 +1,5 @@
 package import DiscreteEvent
+import LoadSimulator
 package import RedisCluster
 package import SystemModel
 

@@ -1,6 +1,7 @@
 import Assessment
 import ClusterModel
 import Experiments
+package import Indirection
 import RedisCluster
 package import Results
 import SceneCapture
@@ -39,15 +40,15 @@ package struct ForecastReport {
     var finalStates: FinalStates?
     var drift: Drift?
     /// Nil unless the ends of the runs were examined.
-    var verdict: RunVerdict?
+    @Indirect var verdict: RunVerdict?
     var isInterrupted = false
     /// The IDs of the steps that `--with` adds to the best change.
     var forcedSteps: [String] = []
-    var bestChange: BestChange?
+    @Indirect var bestChange: BestChange?
     var fix: EventFix?
-    package var patch: PlannedPatch?
+    @Indirect package var patch: PlannedPatch?
     /// The remedy, if the fault does not end by itself.
-    var intervention: Intervention?
+    @Indirect var intervention: Intervention?
     /// Set if the scenario is a network that is half broken.
     var network: NetworkEffect?
     var exampleRuns: [RunResult.Example] = []

@@ -1,4 +1,5 @@
 import Alternatives
+import Indirection
 import ModelFile
 import ModelSources
 import PatchFolders
@@ -22,7 +23,7 @@ package struct PlannedPatch {
     }
 
     let fixes: [Proposal]
-    let reader: FilePatchReader
+    @Indirect private(set) var reader: FilePatchReader
     let input: ClusterInput
     var preview = Preview()
     /// The reason for each fix, if a planner has chosen them.
@@ -32,7 +33,7 @@ package struct PlannedPatch {
     /// A sentence about a part that the plan leaves to the user.
     var omission: String?
     /// The plan that takes the place of the fixes, if it can be made.
-    var order: OrderPlan?
+    @Indirect var order: OrderPlan?
 
     package var isEmpty: Bool { fixes.isEmpty }
 

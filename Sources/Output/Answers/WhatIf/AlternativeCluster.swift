@@ -1,6 +1,7 @@
 import Alternatives
 import Assessment
 import Capacity
+import Indirection
 import ModelFile
 import Planning
 import Requests
@@ -17,12 +18,12 @@ import Wording
 /// `description.obstacle` says why, and `WhatIfSurvey` does not simulate it.
 struct AlternativeCluster {
     private(set) var settings: [Setting]
-    private(set) var draft: InputDraft
+    @Indirect private(set) var draft: InputDraft
     /// The changed cluster, or today's if the changed input can't be read.
-    private(set) var loaded: LoadedModel
+    @Indirect private(set) var loaded: LoadedModel
     private(set) var description: DiffResult.Alternative
     /// The steps as a folder; nil if there are none.
-    private(set) var patch: PlannedPatch?
+    @Indirect private(set) var patch: PlannedPatch?
     /// The parts of the change whose effect is not known, as sentences.
     private(set) var unknown: [String] = []
     private(set) var notes: [String] = []

@@ -2,6 +2,7 @@ import Alternatives
 import Assessment
 import Capacity
 import ClusterModel
+import Indirection
 import ModelFile
 import Requests
 import Results
@@ -13,8 +14,8 @@ import Wording
 /// The consequences of an alternative that a comparison of downtimes does not show: the size of an exceeded limit, and
 /// the work that leads to the end state.
 struct Consequences {
-    let today: WhatIfSide.Results
-    let alternative: WhatIfSide.Results
+    @Indirect private(set) var today: WhatIfSide.Results
+    @Indirect private(set) var alternative: WhatIfSide.Results
 
     /// The first limit as a clause with its sizes, if the alternative exceeds it and today's cluster does not.
     var exceededLimit: String? {

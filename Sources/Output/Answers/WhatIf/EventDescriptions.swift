@@ -1,5 +1,6 @@
 import Assessment
 import ClusterModel
+import Indirection
 import Results
 import Statistics
 import Studies
@@ -12,8 +13,8 @@ import Wording
 struct EventDescriptions {
     private typealias Cell = DiffResult.Figure.Cell
 
-    let today: WhatIfSide.Results
-    let alternative: WhatIfSide.Results
+    @Indirect private(set) var today: WhatIfSide.Results
+    @Indirect private(set) var alternative: WhatIfSide.Results
     /// The IDs of the named events.
     let events: [String]
     /// False if the question is about today's cluster alone.

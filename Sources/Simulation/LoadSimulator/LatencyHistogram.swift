@@ -24,7 +24,7 @@ package struct LatencyHistogram: Sendable, Equatable {
     }
 
     /// Gives a fraction of all requests the latencies of another histogram.
-    mutating func mix(in other: LatencyHistogram, fraction: Double) {
+    package mutating func mix(in other: LatencyHistogram, fraction: Double) {
         guard other.total > 0 else { return }
         let scale = total / other.total
         for cell in weights.indices { weights[cell] += fraction * (other.weights[cell] * scale - weights[cell]) }
@@ -40,7 +40,7 @@ package struct LatencyHistogram: Sendable, Equatable {
         return 0
     }
 
-    func fraction(above nanoseconds: Double) -> Double {
+    package func fraction(above nanoseconds: Double) -> Double {
         total > 0 ? weights.dropFirst(cell(of: nanoseconds) + 1).reduce(0, +) / total : 0
     }
 }

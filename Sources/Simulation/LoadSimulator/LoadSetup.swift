@@ -23,14 +23,20 @@ package struct LoadSetup: Sendable {
         package var seconds = 0.0
         package var forkPause = 0.0
 
+        package init(perSecond: Double = 0, seconds: Double = 0, forkPause: Double = 0) {
+            self.perSecond = perSecond
+            self.seconds = seconds
+            self.forkPause = forkPause
+        }
+
         /// The fraction of the time in which one runs.
-        var fraction: Double { min(1, perSecond * seconds) }
+        package var fraction: Double { min(1, perSecond * seconds) }
     }
 
     /// Something that stops the first server now and then, too rarely for a short simulation to show it.
-    struct Pause {
-        var perSecond: Double
-        var seconds: Double
+    package struct Pause {
+        package var perSecond: Double
+        package var seconds: Double
     }
 
     /// Client latency is reported for the first server.
@@ -72,10 +78,10 @@ package struct LoadSetup: Sendable {
     }
 
     /// A command that takes at least this long counts as a `Pause`, s.
-    static let shortestPause = 0.1
+    package static let shortestPause = 0.1
 
     /// The cores that serverCron and the cluster bus take.
-    static func housekeeping(of process: Environment.Process, hz: Double, packetsPerSecond: Double) -> Double {
+    package static func housekeeping(of process: Environment.Process, hz: Double, packetsPerSecond: Double) -> Double {
         (hz * process.tickCost.mean + packetsPerSecond * process.packetCost.mean) / 1e9
     }
 
@@ -89,12 +95,12 @@ package struct LoadSetup: Sendable {
     }
 
     /// Whether a child can delay the server after its fork: through the CPU limit, or through the storage.
-    var sharesResourcesWithChild: Bool {
+    package var sharesResourcesWithChild: Bool {
         (coreLimit ?? .infinity) < 2 || (storage.onNFS && storage.appendOnly && storage.appendFsync != .no)
     }
 
     /// The forks, and the long commands at `factor` times the load.
-    func pauses(factor: Double) -> [Pause] {
+    package func pauses(factor: Double) -> [Pause] {
         let requests = factor * (servers[0].reads + servers[0].writes)
         let commands = thread.slowCommands.filter { $0.time >= Self.shortestPause }.map {
             Pause(perSecond: requests * $0.share, seconds: $0.time / min(1, coreLimit ?? 1))

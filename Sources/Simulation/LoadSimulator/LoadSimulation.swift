@@ -7,7 +7,7 @@ import RedisCluster
 ///
 /// `SimulatedServer` has the event loop. The AOF, the disks and the NFS server are those of the cluster's simulation.
 /// Times are ns since the start of the run.
-struct LoadSimulation {
+package struct LoadSimulation {
     /// The first server's turns are too frequent for the event list.
     private enum Event: BitwiseCopyable {
         /// Under `always`, another server begins a turn of its event loop.
@@ -38,7 +38,7 @@ struct LoadSimulation {
     /// - Parameters:
     ///   - factor: multiplies reads and writes.
     ///   - seconds: the simulated time, more than 0.
-    init(_ setup: LoadSetup, factor: Double, seconds: Double, seed: UInt64, runNumber: Int) {
+    package init(_ setup: LoadSetup, factor: Double, seconds: Double, seed: UInt64, runNumber: Int) {
         func stream(_ purpose: StreamPurpose, _ entity: Int) -> RandomStream {
             RandomStream(seed: seed, runNumber: UInt64(runNumber), purpose: purpose, entity: UInt64(entity))
         }
@@ -60,7 +60,7 @@ struct LoadSimulation {
         setup.storage.appendOnly && setup.storage.appendFsync == .everysec && setup.servers[index].writes > 0
     }
 
-    mutating func run() -> LoadOutcome {
+    package mutating func run() -> LoadOutcome {
         var events = EventList<Event>(minimumCapacity: 64)
         for index in setup.servers.indices.dropFirst() {
             if syncsEverySecond(index) { events.schedule(.flush(Int32(index)), at: 0) }

@@ -2,8 +2,8 @@
 /// share of it; once they have, all of them are throttled until the next one begins (kernel/sched/fair.c,
 /// throttle_cfs_rq and sched_cfs_period_timer; the kubelet leaves the period as it is). The up to 5 ms of quota that a
 /// core can hoard is not modelled.
-struct CPUQuota {
-    static let period: Int64 = 100_000_000
+package struct CPUQuota {
+    package static let period: Int64 = 100_000_000
     /// The smallest quota that the kubelet sets, ns per period.
     private static let minQuota = 1e6
 

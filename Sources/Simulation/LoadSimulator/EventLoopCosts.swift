@@ -18,11 +18,11 @@ package enum EventLoopCosts {
     /// The fraction of the thread's CPU time that `eventloop_duration_sum` includes if each turn has one request.
     package static let fractionInsideTurns = 0.74
     /// The coefficient of variation of a thread's speed from one `speedWindow` to the next, on a virtual machine.
-    static let speedVariation = 0.26
+    package static let speedVariation = 0.26
     /// In ns.
-    static let speedWindow: Int64 = 100_000_000
+    package static let speedWindow: Int64 = 100_000_000
     /// A server reads at most this many bytes from a client in one turn (server.h, PROTO_IOBUF_LEN).
-    static let bytesPerRead = 16_384.0
+    package static let bytesPerRead = 16_384.0
 
     /// The cost of a turn, interpolated on a logarithmic scale of the mean idle time before it.
     package static func turn(afterIdle seconds: Double) -> Double {

@@ -30,7 +30,7 @@ package struct ServerThread: Sendable {
     }
 
     /// The most round trips in one turn.
-    var largestBatch: Double { connections * tripsPerConnection }
+    package var largestBatch: Double { connections * tripsPerConnection }
 
     /// The cores that the commands themselves take, at these rates per second.
     private func commandCores(reads: Double, writes: Double) -> Double {
@@ -76,7 +76,7 @@ package struct ServerThread: Sendable {
 
     /// The fraction of its time that the thread waits for fsyncs under `appendfsync always` if every turn is full.
     /// Each turn with a write waits for one. A pool's connections can't send more requests meanwhile.
-    func leastWaiting(reads: Double, writes: Double, fsyncTime: Double) -> Double {
+    package func leastWaiting(reads: Double, writes: Double, fsyncTime: Double) -> Double {
         guard writes > 0, largestBatch.isFinite else { return 0 }
         let commands = largestBatch * pipelining
         let chanceOfWrite = 1 - pow(reads / (reads + writes), commands)
