@@ -26,9 +26,11 @@ package struct LoadHistory: Sendable, Equatable {
         case throttling
         /// The used bytes of the fullest volume.
         case volume
+        /// The largest fraction of their daily peaks that the reads and the writes reach at the same time, 0 ... 1.
+        case overlap
 
         /// Whether the cluster's figure is the sum of the shards' figures. Otherwise it is the largest of them.
-        package var isAdditive: Bool { ![.connections, .cpu, .throttling, .volume].contains(self) }
+        package var isAdditive: Bool { ![.connections, .cpu, .throttling, .volume, .overlap].contains(self) }
     }
 
     /// One metric on one day.
@@ -81,6 +83,8 @@ package struct LoadHistory: Sendable, Equatable {
     package var hours: [Double] = []
     /// False if `hours` and the dates are in the unknown time zone of an exported file.
     package var isUTC: Bool = true
+    /// The samples are too far apart to show the peaks.
+    package var missesPeaks: Bool = false
     /// The periods without data, between the first and the last day.
     package var gaps: [ClosedRange<CivilDate>] = []
     /// What the reader could not read or had to assume, as sentences for the user.
@@ -106,6 +110,8 @@ package struct HistoryUse: Sendable, Equatable {
     package var hourlyLoad: [Double] = []
     /// The memory of all shards that does not grow with the keys, in bytes. It converts between memory and keys.
     package var fixedMemory: Double = 0
+    /// The largest fraction of their peaks that the reads and the writes reach at the same time.
+    package var overlap: Double = 1
 
     package init() {}
 }
