@@ -88,6 +88,10 @@ package struct ObservedCluster: Sendable {
         package var isCordoned: Bool
         package var isReady: Bool
         package var labels: [String: String] = [:]
+        /// The servers' node selectors, node affinity and tolerations allow it.
+        package var admitsServers: Bool = true
+        /// The memory is in bytes. Nil in a simulation, which has the sizes that it needs.
+        package var allocatable: (memory: Int, cpuMilli: Int)?
 
         package init(name: String, zone: String?, isCordoned: Bool, isReady: Bool) {
             self.name = name

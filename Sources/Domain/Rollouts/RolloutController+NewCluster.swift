@@ -15,9 +15,9 @@ extension RolloutController {
             ?? .stop("the label \(text) must be on \(summary), and on no other")
     }
 
-    func awaitWorkers(count: Int, text: String) -> RolloutDecision? {
-        let ready: Int = cluster.workers.count { $0.isReady && !$0.isCordoned }
-        return ready >= count ? nil : .stop("only \(ready) of \(count) nodes are Ready and not cordoned: \(text)")
+    func awaitWorkers(_ order: WorkerOrder) -> RolloutDecision? {
+        guard let shortfall = order.shortfall(among: cluster.workers) else { return nil }
+        return .stop("\(shortfall): \(order.text)")
     }
 
     func createCluster(replicas: Int) -> RolloutDecision? {

@@ -142,7 +142,7 @@ package struct RolloutController: Sendable {
         case .note(let text): once(.tell(text))
         case .manual(let text, let details): once(.ask(text, details: details))
         case .addWorkers(let names, let text): hasWorkers(names) ? nil : once(.ask(text, details: []))
-        case .awaitWorkers(let count, let text): awaitWorkers(count: count, text: text)
+        case .awaitWorkers(let order): awaitWorkers(order)
         case .promote(let server): promote(server)
         case .reassign(let pairs): reassign(pairs)
         case .attach(let server, let master): replaceBrokenPodEarly() ?? attach(server, toShardOf: master)

@@ -32,8 +32,8 @@ package enum RolloutStep: Sendable, Hashable, Codable {
     case manual(text: String, details: [String])
     /// A manual step, unless these workers are Ready already.
     case addWorkers(names: [String], text: String)
-    /// Stops the plan until this many nodes are Ready and not cordoned, whatever their names are.
-    case awaitWorkers(count: Int, text: String)
+    /// Stops the plan until the ordered workers exist.
+    case awaitWorkers(order: WorkerOrder)
 
     // Roles
     case promote(server: String)

@@ -79,7 +79,8 @@ extension RolloutStep {
         case .note, .awaitStart, .awaitSync, .finishChange, .verify, .verifyWritable, .restoreSettings,
             .restoreCordons:
             nil
-        case .manual(let text, _), .addWorkers(_, let text), .awaitWorkers(_, let text): "you: \(text)"
+        case .manual(let text, _), .addWorkers(_, let text): "you: \(text)"
+        case .awaitWorkers(let order): "you: \(order.text)"
         case .promote: "check the lag, and run CLUSTER FAILOVER on"
         case .reassign(let pairs):
             "one at a time, with replica migration suspended, reassign "

@@ -95,7 +95,7 @@ struct OrderedHardware {
                 "add \(Phrase.count(workers.count, "worker")) like today's"
                 + (zones.isEmpty ? "" : " (\(Phrase.list(zones)))")
             tasks.append(text)
-            steps.append(.awaitWorkers(count: new.objects.nodes.count { $0.ready && !$0.unschedulable }, text: text))
+            steps.append(.awaitWorkers(order: WorkerOrder(count: new.usableWorkers.count, text: text)))
         }
         addVolumes(of: new, besides: old)
         // Today's servers serve the full resyncs of the rollout, so they need the larger buffer first.
