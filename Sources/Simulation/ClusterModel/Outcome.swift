@@ -38,6 +38,8 @@ package struct Outcome: Sendable, Equatable {
     package var obstacle = Obstacle.none
     /// Lost writes that some replica had confirmed, so that a client's WAIT 1 had returned 1 for them.
     package var confirmedWritesLost: Double = 0
+    /// The largest part of `writesLost`; nil if no write is lost.
+    package var largestLoss: WriteLoss?
     /// The longest time for which a network fault kept a master's stream from a replica whose link was up, in ns.
     package var longestReplicationLag: Int64 = 0
     /// The indices of the processes that a fault hit.

@@ -69,6 +69,10 @@ extension DiffResult {
         @OmittedIfNil package var hasLongerTail: Bool?
         /// The estimated setting from which most of the figure comes, as a key of `--set`.
         @OmittedIfNil package var estimate: String?
+        /// The reason for the figure or its change, as a clause. An event has a `diagnosis` in each cell instead.
+        @OmittedIfNil package var cause: String?
+        /// What to do if the figure is too high, as a sentence.
+        @OmittedIfNil package var advice: String?
 
         package init(
             id: String, kind: Kind, words: String, before: Cell, after: Cell, differs: Bool,

@@ -4,10 +4,28 @@ import Randomness
 import RedisCluster
 import SystemModel
 
+/// Acknowledged writes that one master has lost.
+package struct WriteLoss: Sendable, Equatable {
+    package enum Reason: String, Sendable {
+        /// The replica that took over had not received them.
+        case notReplicated
+        /// The old master accepted them after the failover, before it learned of it.
+        case afterFailover
+        /// The master restarted from files that lack them.
+        case notOnDisk
+    }
+
+    package let reason: Reason
+    package let server: Int
+    package let writes: Double
+}
+
 /// The part of a master's replication stream that exists nowhere else.
 struct Losses: BitwiseCopyable {
     /// For a deposed master: the offset that its successor had reached; -1 if it was not deposed.
     fileprivate var successorOffset: Int64 = -1
+    /// For a deposed master: the bytes that its successor lacked when it took over.
+    fileprivate var lagAtFailover: Int64 = 0
     /// For a master that died: bytes of its stream that its files lack, and the history that they belong to.
     fileprivate var unwritten: Int64 = 0
     fileprivate var history: UInt32 = 0
@@ -64,6 +82,7 @@ extension ClusterSimulation {
         guard deposed >= 0, deposed != winner, underLoad else { return }
         let successorOffset = offset(of: winner, at: events.now)
         links[deposed].losses.successorOffset = successorOffset
+        links[deposed].losses.lagAtFailover = offset(of: deposed, at: events.now) - successorOffset
         // WAIT 1 accepts any replica's acknowledgement: writes that another replica had but the winner lacks are still
         // lost. They are a part of the writes that `countLoss` adds, but are known only now.
         let highestReplicaOffset = replicas(of: deposed).map { offset(of: $0, at: events.now) }.max() ?? successorOffset
@@ -76,7 +95,14 @@ extension ClusterSimulation {
         guard links[p].losses.successorOffset >= 0 else { return }
         let lostBytes = links[p].offset - links[p].losses.successorOffset
         links[p].losses.successorOffset = -1
-        outcome[.writesLost] += wholeWrites(in: lostBytes, of: p)
+        lose(lostBytes, of: p, lostBytes > 2 * links[p].losses.lagAtFailover ? .afterFailover : .notReplicated)
+    }
+
+    private func lose(_ bytes: Int64, of p: Int, _ reason: WriteLoss.Reason) {
+        let writes: Double = wholeWrites(in: bytes, of: p)
+        outcome[.writesLost] += writes
+        guard writes > outcome.largestLoss?.writes ?? 0 else { return }
+        outcome.largestLoss = WriteLoss(reason: reason, server: p, writes: writes)
     }
 
     /// Converts bytes of the replication stream to a whole number of writes. It rounds up or down at random, so that
@@ -134,7 +160,7 @@ extension ClusterSimulation {
     /// because its replicas then roll back to its older data.
     func countUnwritten(_ p: Int) {
         guard links[p].losses.unwritten > 0 else { return }
-        outcome[.writesLost] += wholeWrites(in: links[p].losses.unwritten, of: p)
+        lose(links[p].losses.unwritten, of: p, .notOnDisk)
         if links[p].losses.hasOnlySnapshot {
             outcome.missing.insert(.keys)
             note(p, "has only its last snapshot: the keys that were written since then are lost")

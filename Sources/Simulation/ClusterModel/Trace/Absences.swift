@@ -31,7 +31,7 @@ extension ClusterSimulation {
         if let reason = reasonImposedByEvent(on: p) { return Absence(server: p, reason: reason, outlook: .keptAway) }
         if let blocked = blockedPod(p) { return blocked }
         if let reason = lastingSetback(of: p) { return Absence(server: p, reason: reason, outlook: .stuck) }
-        if processes[p].state == .running, !followsOldAddress(p), hasOngoingStep(of: .networkFault) {
+        if processes[p].state == .running, !followsOldAddress(p), hasFaultWithinShard(p) {
             return Absence(server: p, reason: .cutOff, outlook: .keptAway)
         }
         if let reason = stepOfReturn(of: p) { return Absence(server: p, reason: reason, outlook: .returning) }
@@ -66,19 +66,19 @@ extension ClusterSimulation {
     /// Without Kubernetes: the server has vanished with its host, which does not boot again.
     private func isHostDown(of p: Int) -> Bool { workerIsLost(of: p) && comebacks[p].startsAt < now }
 
-    private func hasOngoingStep(of kind: ActionFacts.Kind) -> Bool {
-        scenario?.timeline.contains { step in
-            let start: Int64 = faultTime + step.at
-            guard start <= now, step.action.kind == kind else { return false }
-            return step.action.duration.map { now < start + $0 } ?? true
-        } ?? false
+    /// A fault that is not over affects the traffic between this server and another one of its shard.
+    private func hasFaultWithinShard(_ p: Int) -> Bool {
+        network.reachability.faults.contains { fault in
+            fault.from <= now && now < fault.until
+                && (0..<count).contains { $0 != p && fault.separates(p, $0) && areInOneShard(p, $0) }
+        }
     }
 
     /// A pod that waits for a worker or for another pod.
     private func blockedPod(_ p: Int) -> Absence? {
         guard let pods else { return nil }
         if pods.pods[p].phase == .pending, pods.pods[p].failedScheduling {
-            return Absence(server: p, reason: .pending, outlook: pods.lacksWorker ? .keptAway : .stuck)
+            return Absence(server: p, reason: .pending, outlook: pods.waitsForWorker(p) ? .keptAway : .stuck)
         }
         let predecessor: Int? = pods.predecessor(of: p)
         guard let awaited = predecessor ?? pods.awaitedPod(of: p) else { return nil }
@@ -134,6 +134,16 @@ extension ClusterSimulation {
 extension PodWorld {
     /// The event has taken a worker away, or an upgrade is at work.
     fileprivate var lacksWorker: Bool { upgrade != nil || workers.indices.contains(where: isTakenAway) }
+
+    /// The event has taken away the last worker of a Pending pod, or another one on which it would fit.
+    fileprivate func waitsForWorker(_ p: Int) -> Bool {
+        guard lacksWorker else { return false }
+        if upgrade != nil || isTakenAway(worker: pods[p].volumesAt) { return true }
+        let nodes: [String] = decisions.bestNodes(for: p, given: assignment, in: boundObjects) {
+            study.continuing(on: boundObjects).recreate(pod: p, given: assignment).tied
+        }
+        return !nodes.isEmpty
+    }
 
     func isTakenAway(worker: Int) -> Bool {
         worker >= 0 && (isLost(worker: worker) || workers[worker].isCordoned || workers[worker].isOutOfService)

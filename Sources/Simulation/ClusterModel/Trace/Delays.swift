@@ -74,28 +74,39 @@ extension ClusterSimulation {
                 && (network.isFaultFree || isOnClientsSide(p, at: time))
         }
         func hindrance(_ kind: FailoverHindrance.Kind, _ servers: [Int]) -> FailoverHindrance {
-            let workers: [String] = servers.filter { hasLostWorker($0, at: time) }.compactMap {
-                workerName(worker(of: $0))
+            guard servers.allSatisfy({ hasLostWorker($0, at: time) }) else {
+                return FailoverHindrance(kind, servers: servers)
             }
-            return FailoverHindrance(kind, servers: servers, workers: workers.count == servers.count ? workers : [])
+            return FailoverHindrance(kind, servers: servers, workers: servers.compactMap { workerName(worker(of: $0)) })
         }
-        let masters: Set<Int> = Set(availability.shardHistory.masters).subtracting([noProcess])
-        let awayMasters: [Int] = masters.filter { !takesPart($0) }.sorted()
-        if !Quorum(of: masters.count).isKept(losing: awayMasters.count) { return hindrance(.noQuorum, awayMasters) }
+        // This runs for every change during an outage, so the usual cases allocate nothing.
+        var masters: (all: Int, away: Int) = (0, 0)
+        for p in 0..<count where availability.shardHistory.masters.contains(p) {
+            masters.all += 1
+            if !takesPart(p) { masters.away += 1 }
+        }
+        if !Quorum(of: masters.all).isKept(losing: masters.away) {
+            return hindrance(
+                .noQuorum, (0..<count).filter { !takesPart($0) && availability.shardHistory.masters.contains($0) })
+        }
 
-        let replicas: [Int] = (0..<count).filter { $0 != master && areInOneShard($0, master) }
-        let shard: [Int] = [master] + replicas
-        if replicas.isEmpty { return hindrance(.noReplica, shard) }
-        let running: [Int] = replicas.filter(takesPart)
-        if running.isEmpty { return hindrance(.shardDown, shard) }
-        let willing: [Int] = running.filter { !nodes[$0].conf.replicaNoFailover || traits[$0].hasNoLink }
-        if willing.isEmpty { return hindrance(.failoverDisabled, shard) }
-        let candidates: [Int] = willing.filter { isElectable($0, for: part) }
-        if candidates.isEmpty { return hindrance(.staleReplica, shard) }
-        let isDetected: Bool = candidates.contains { r in
-            nodes[r].manualFailover.end != 0 || nodes[r].table.peers[Int(nodes[r].master)].flags.has(.fail)
+        // Each replica gets as far as one of these, and the one that gets furthest decides.
+        let ladder: [FailoverHindrance.Kind] = [
+            .noReplica, .shardDown, .failoverDisabled, .staleReplica, .notDetected, .notElected,
+        ]
+        func progress(of r: Int) -> FailoverHindrance.Kind {
+            guard takesPart(r) else { return .shardDown }
+            guard !nodes[r].conf.replicaNoFailover || traits[r].hasNoLink else { return .failoverDisabled }
+            guard isElectable(r, for: part) else { return .staleReplica }
+            let isDetected: Bool =
+                nodes[r].manualFailover.end != 0 || nodes[r].table.peers[Int(nodes[r].master)].flags.has(.fail)
+            return isDetected ? .notElected : .notDetected
         }
-        return FailoverHindrance(isDetected ? .notElected : .notDetected)
+        func isReplica(_ p: Int) -> Bool { p != master && areInOneShard(p, master) }
+        var furthest: Int = 0
+        for r in 0..<count where isReplica(r) { furthest = max(furthest, ladder.firstIndex(of: progress(of: r)) ?? 0) }
+        let kind: FailoverHindrance.Kind = ladder[furthest]
+        return kind.passes ? FailoverHindrance(kind) : hindrance(kind, [master] + (0..<count).filter(isReplica))
     }
 
     private func isElectable(_ r: Int, for part: Int) -> Bool {
