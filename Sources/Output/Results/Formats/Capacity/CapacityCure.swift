@@ -36,6 +36,8 @@ package struct CapacityCure: Codable, Sendable {
     @OmittedIfNil package var addedMonthlyCost: Double? = nil
     /// The sizes that it changes. `needed` is the new size, and the `reason` is empty.
     @OmittedIfNil package var changes: [ResourceSize]? = nil
+    /// The IDs of the events that have more downtime afterwards; omitted if none is known to.
+    @OmittedIfNil package var slowerEvents: [String]? = nil
 
     package init(
         id: Name, shards: Int, serverMemory: Double, addedMemory: Double, order: String, seconds: Double, risk: String,
