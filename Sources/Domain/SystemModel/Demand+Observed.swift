@@ -58,6 +58,8 @@ extension Demand {
         package var refusesWrites: Bool = false
         package var refusesClients: Bool = false
         package var evicts: Bool = false
+        /// Its `aof_delayed_fsync` was rising.
+        package var delaysFsyncs: Bool = false
 
         package init() {}
     }

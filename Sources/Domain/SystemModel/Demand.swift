@@ -26,6 +26,8 @@ package struct Demand: Sendable {
     /// Whether an application's threads send on one connection without waiting for each other's replies. Otherwise
     /// each connection has one round trip at a time, as in a pool.
     package var sharesConnections = false
+    /// The new client connections for each read or write.
+    package var reconnects: Double = 0
     package var peak = Peak()
     /// The fraction of all requests that go to one key, 0 ... 1.
     package var hotKey = 0.0
@@ -151,6 +153,12 @@ package struct Demand: Sendable {
         package var turnTime: Double?
         /// The mean time that an fsync takes; 0 if it follows from the latencies of the storage.
         package var fsyncTime = 0.0
+        /// The p99 of that time divided by its median; nil if unknown.
+        package var fsyncSpread: Double?
+        /// The time to accept, set up and close a connection; nil for the usual ratio to `requestTime`.
+        package var connectionTime: Double?
+        /// The requests per second of the busiest master when the thread's costs were measured; 0 if unknown.
+        package var measuredAt: Double = 0
         /// The coefficient of variation of the thread's speed over time; nil for the default.
         package var speedVariation: Double?
         /// The time of the command itself: the remainder of the 13.9 us per request.
@@ -191,6 +199,8 @@ package struct Demand: Sendable {
     package struct Hardware: Sendable {
         package var workerBandwidth = 125e6
         package var storageBandwidth = 125e6
+        /// The measured traffic of a worker, if it has refuted the default of `workerBandwidth`; otherwise 0.
+        package var carriedTraffic: Double = 0
 
         package init() {}
     }

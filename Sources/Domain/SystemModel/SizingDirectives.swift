@@ -25,6 +25,10 @@ package struct SizingDirectives: Sendable, Equatable {
     /// `save`: empty if no snapshots are taken.
     package var savePoints = SavePoint.usual
     package var maxClients = 10_000.0
+    /// `io-threads`, which includes the main thread.
+    package var ioThreads: Double = 1
+    /// `tls-port`; 0 without TLS.
+    package var tlsPort: Double = 0
     /// Which of `maxmemory` and `maxclients` come from `--set`. These replace the values of single servers too.
     package var overridden: Set<String> = []
 
