@@ -277,7 +277,8 @@ let package = Package(
         optimised(
             "Assessment",
             [
-                "Capacity", "ClusterModel", "DiscreteEvent", "Kubernetes", "Parallelism", "Quantities", "RedisCluster",
+                "Capacity", "ClusterModel", "DiscreteEvent", "Indirection", "Kubernetes", "Parallelism", "Quantities",
+                "RedisCluster",
                 "Statistics", "Survival", "SystemModel",
             ]),
         // Years of failures and maintenance, one after another on the same cluster.

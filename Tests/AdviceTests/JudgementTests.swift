@@ -291,6 +291,6 @@ struct JudgementTests {
         let proposal = try model.proposal(.minReplicas)
         #expect(proposal.title == "min-replicas-to-write 0 instead of 1")
         let after = Assessment(try planner.model(with: [.minReplicas]))
-        #expect(try after.losses().losses.contains { $0.surprise == nil && !$0.isFatal })
+        #expect(try after.losses().losses.contains { !$0.isWorseThanRules && !$0.isFatal })
     }
 }

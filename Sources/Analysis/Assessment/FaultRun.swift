@@ -1,4 +1,5 @@
 package import ClusterModel
+package import Indirection
 package import Survival
 package import SystemModel
 
@@ -6,7 +7,7 @@ package import SystemModel
 package struct FaultRun: Sendable {
     /// The member of the fault's class that this run simulated.
     package let fault: Fault
-    package let outcome: Outcome
+    @Indirect package private(set) var outcome: Outcome
     /// False for a drain or a rolling restart that did not finish.
     package internal(set) var isDone: Bool = true
     /// The cluster was still making progress when the run reached its longest time.
@@ -20,7 +21,7 @@ package struct FaultRun: Sendable {
     /// Waiting for Kubernetes to restart servers changed the result, after the cluster had first settled or got stuck.
     var changedLate: Bool = false
     /// The placement and roles before the fault, and once all servers are back; see `ClusterSimulation.lastSituation`.
-    package let situations: (first: Situation, last: Situation?)
+    @Indirect package private(set) var situations: (first: Situation, last: Situation?)
     /// Why a server never gets back in sync: in this run, or once a server that is still away returns.
     package let resyncFailure: ResyncFailure?
     /// Lost keys are no harm, because the user accepts them.

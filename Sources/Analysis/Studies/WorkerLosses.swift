@@ -13,8 +13,8 @@ package struct WorkerLosses: Sendable {
         package let harm: Harm?
         /// The probability that all slots accept writes again.
         package let survived: Estimate
-        /// Why the simulation found a harm where the rules found none; else nil.
-        package let surprise: String?
+        /// The simulation found a harm where the rules found none.
+        package let isWorseThanRules: Bool
         /// Nil if it was not simulated.
         package let result: FaultResult?
 
@@ -69,19 +69,19 @@ extension WorkerLosses.Loss {
         let runsApply = state.situations.isKnown || result.map { state.survivalProbability(of: $0.faults) } == 1
         let applicable = runsApply ? result : nil
         var survived = Estimate(exactly: exact)
-        var surprise: String?
+        var isWorseThanRules: Bool = false
         // The simulated rate replaces that of the rules only if it is significantly lower. Many figures are tested,
         // so the confidence is high.
         if let simulated = applicable?.aftermath.recovered {
             let upperBound = Proportion(simulated.count, of: simulated.trials)?.wilson(confidence: 0.999).high ?? 1
             if upperBound < exact - 1e-9 {
                 survived = simulated.estimate
-                surprise = applicable?.obstacle?.rawValue
+                isWorseThanRules = true
             }
         }
         self.init(
             fault: fault, verdict: applicable?.verdict ?? state.verdict(of: fault),
             harm: state.likeliestHarm(of: fault),
-            survived: survived, surprise: surprise, result: result)
+            survived: survived, isWorseThanRules: isWorseThanRules, result: result)
     }
 }

@@ -68,7 +68,9 @@ extension CauseReader {
         let isSingle: Bool = outcome.promotions < 2
         switch delay.reason {
         case .detection:
-            let failures: String = isSingle ? "the failure" : "the failures"
+            let failures: String = isSingle ? "the failure" : "\(outcome.promotions) failures"
+            // Valkey marks a node as failed at once if another one answers at its address.
+            guard 2 * time > Double(model.conf.nodeTimeout) * 1e6 else { return Cause(id, "to notice \(failures)") }
             return Cause(id, "to detect \(failures) (cluster-node-timeout is \(nodeTimeout))", settings: timeout)
         case .election:
             guard outcome.elections > outcome.promotions, time > 4e6 * Double(model.conf.nodeTimeout) else {
@@ -103,6 +105,7 @@ extension CauseReader {
         case .saving: "to save a snapshot before the exit"
         case .podReplacement: "until the new pod runs"
         case .diskMove: "to start the pod and move its disk"
+        case .restart where asksRegistry: "to restart the container (imagePullPolicy is Always)"
         case .restart: "to restart the \(model.kubernetes == nil ? "process" : "container")"
         case .loading, .fullResync: "to load the data"
         case .pending: "while \(name(delay.server)) is Pending"
@@ -118,6 +121,8 @@ extension CauseReader {
         }
     }
 
+    private var asksRegistry: Bool { model.kubernetes?.containers.first.map(ImagePull.init(of:)) == .always }
+
     /// The setting with the longest time in a stage, if it is an estimate and explains a good part of the stage.
     private func estimate(behind reason: Delay.Reason, lasting time: Double) -> String? {
         let timings: Environment.KubernetesTimings = model.environment.kubernetes
@@ -132,9 +137,9 @@ extension CauseReader {
         case .master(.diskMove): parts = [("diskMove", timings.diskMove)]
         case .master(.podReplacement): parts = [("podStart", timings.podStart)]
         case .master(.restart):
-            guard let container = model.kubernetes?.containers.first else { return nil }
+            guard model.kubernetes != nil else { return nil }
             parts = [("containerRestart", timings.containerRestart)]
-            if ImagePull(of: container) == .always { parts.append(("registryCheck", timings.registryCheck)) }
+            if asksRegistry { parts.append(("registryCheck", timings.registryCheck)) }
         default: return nil
         }
         guard let longest = parts.max(by: { $0.distribution.mean < $1.distribution.mean }),

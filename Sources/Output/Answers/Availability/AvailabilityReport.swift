@@ -89,7 +89,7 @@ struct AvailabilityReport {
             let downtimeSeconds: Double = current?.downtime ?? 0
             let fixedDowntime = withFixes.map { forecast in forecast.causes.first { $0.cause == cause }?.downtime ?? 0 }
             return DowntimeByCause(
-                cause: cause.id, lasting: cause.isLasting, words: text.name(of: cause),
+                cause: cause.id, lasting: cause.isLasting, words: cause.name(in: study.state.model),
                 perYear: (current?.count ?? 0).rounded(decimals: 5),
                 minutes: (downtimeSeconds / 60).rounded(decimals: 5),
                 minutesWithFixes: fixedDowntime.map { ($0 / 60).rounded(decimals: 5) },
@@ -145,7 +145,7 @@ struct AvailabilityReport {
             outages: year.outages.map { outage in
                 .init(
                     day: day(outage.time), seconds: outage.length.rounded(decimals: 1), lasting: outage.cause.isLasting,
-                    words: text.name(of: outage.cause))
+                    words: outage.cause.name(in: study.state.model))
             }, exposed: year.exposed.map { Bounds(low: day($0.lowerBound), high: day($0.upperBound)) })
     }
 }

@@ -45,28 +45,6 @@ struct AvailabilityText {
             + (estimate ?? "")
     }
 
-    func name(of cause: DowntimeCause) -> String {
-        switch cause {
-        case .brief(.workerFailure): "\(workerNoun) fails, replicas take over"
-        case .lasting(.workerFailure): "\(workerNoun) fails (fatal)"
-        case .brief(.zoneFailure): "zone fails, replicas take over"
-        case .lasting(.zoneFailure): "zone fails (fatal)"
-        case .brief(.workerUpgrade): "\(workerNoun) is upgraded"
-        case .lasting(.workerUpgrade): "\(workerNoun) is upgraded, no failover"
-        case .brief(.rollingRestart): "rolling restart"
-        case .lasting(.rollingRestart): "rolling restart does not recover"
-        case .brief(.serverCrash): "master crashes"
-        case .lasting(.serverCrash): "server crashes (fatal)"
-        case .brief(.spotInterruption): "spot \(workerNoun) is reclaimed"
-        case .lasting(.spotInterruption): "spot \(workerNoun) is reclaimed, no failover"
-        case .brief(.nfsFailure), .lasting(.nfsFailure): "NFS server fails"
-        case .brief(.slowCommand): "a long command blocks a master"
-        case .lasting(.slowCommand): "a long command blocks a master, no recovery"
-        case .secondFault: "second fault during a repair or upgrade"
-        case .failback: "failback job moves a master"
-        }
-    }
-
     /// The operating procedures and repair times that the forecast uses, each with its source.
     var settings: [YearSetting] {
         func setting(_ id: String, _ value: String, byDefault source: String) -> YearSetting {
@@ -136,5 +114,30 @@ struct AvailabilityText {
         return notes + [
             "Not counted: failures of a region, the network or \(storage), full memory or disks, bugs and human error."
         ]
+    }
+}
+
+extension DowntimeCause {
+    func name(in model: SystemModel) -> String {
+        let workerNoun: String = model.kubernetes == nil ? "host" : "worker"
+        return switch self {
+        case .brief(.workerFailure): "\(workerNoun) fails, replicas take over"
+        case .lasting(.workerFailure): "\(workerNoun) fails (fatal)"
+        case .brief(.zoneFailure): "zone fails, replicas take over"
+        case .lasting(.zoneFailure): "zone fails (fatal)"
+        case .brief(.workerUpgrade): "\(workerNoun) is upgraded"
+        case .lasting(.workerUpgrade): "\(workerNoun) is upgraded, no failover"
+        case .brief(.rollingRestart): "rolling restart"
+        case .lasting(.rollingRestart): "rolling restart does not recover"
+        case .brief(.serverCrash): "master crashes"
+        case .lasting(.serverCrash): "server crashes (fatal)"
+        case .brief(.spotInterruption): "spot \(workerNoun) is reclaimed"
+        case .lasting(.spotInterruption): "spot \(workerNoun) is reclaimed, no failover"
+        case .brief(.nfsFailure), .lasting(.nfsFailure): "NFS server fails"
+        case .brief(.slowCommand): "a long command blocks a master"
+        case .lasting(.slowCommand): "a long command blocks a master, no recovery"
+        case .secondFault: "second fault during a repair or upgrade"
+        case .failback: "failback job moves a master"
+        }
     }
 }

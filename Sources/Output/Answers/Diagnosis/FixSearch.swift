@@ -52,6 +52,13 @@ struct FixSearch {
         "timeout=2s": "lower cluster-node-timeout to 2 s",
     ]
 
+    /// The way to bring a server back by hand, if the cluster accepts writes without it.
+    private static let repairs: [String: String] = [
+        "newNodeID": "To repair it, run CLUSTER FORGET with the old ID on every other server. Then run CLUSTER MEET, "
+            + "and CLUSTER REPLICATE with the ID of the shard's master, on the new one.",
+        "oldMasterAddress": "To repair it, run CLUSTER REPLICATE with its master's ID on that replica.",
+    ]
+
     private static func costsMoney(_ change: String) -> Bool {
         change.contains("=+") || ["plan", "zones=3", "spare-worker"].contains(change)
     }
@@ -82,7 +89,10 @@ struct FixSearch {
             if let trial, trial.downtime < 0.7 * (best?.downtime ?? .infinity) { best = trial }
         }
         guard let best else {
-            if result.needsCure { return EventFix(text: "No change that Rehearse tried prevents this.") }
+            if result.needsCure {
+                let repair: String? = result.isDown ? nil : Self.repairs[diagnosis.cause]
+                return EventFix(text: "No change that Rehearse tried prevents this." + (repair.map { " \($0)" } ?? ""))
+            }
             if ["diskFull", "frozen", "cutOff", "storageAway"].contains(diagnosis.cause),
                 result.downtime.p50.value > limit
             {

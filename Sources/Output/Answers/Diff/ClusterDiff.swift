@@ -78,6 +78,9 @@ struct ClusterDiff {
             unknown.append("A saved overview has no findings, so they are not compared: pass the cluster's files.")
             return
         }
+        if let oldYear = old.year, let newYear = new.year {
+            figures.causeOfYear = .downtime(from: oldYear, to: newYear, in: after.model)
+        }
         // If a StatefulSet exists in both versions, its pods count as unaffected until the caller adds a rollout.
         let oldWorkloads = Set(before.editable.workloads.map(\.name))
         let keepsWorkloads = after.editable.workloads.contains { oldWorkloads.contains($0.name) }

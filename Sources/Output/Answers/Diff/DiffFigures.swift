@@ -11,6 +11,8 @@ struct DiffFigures {
     let new: ClusterOverview
     /// The events that can happen on both sides, but that were simulated on one only.
     var incomparable: Set<String> = []
+    /// Nil if a side is a saved overview, or has no year.
+    var causeOfYear: FigureCause?
 
     /// The rows in order: the events (changed ones first), the yearly figures, the first capacity limit, and the sizes.
     func figures(of cluster: DiffResult.Cluster) -> [DiffResult.Figure] {
@@ -70,11 +72,11 @@ struct DiffFigures {
     }
 
     private func yearRow(_ figure: DiffResult.YearFigure) -> Figure {
-        let words =
+        let (words, cause): (String, FigureCause?) =
             switch figure.id {
-            case .downtimeMinutes: "downtime a year"
-            case .workerExposure: "time a worker's loss is fatal"
-            case .zoneExposure: "time a zone's loss is fatal"
+            case .downtimeMinutes: ("downtime a year", causeOfYear)
+            case .workerExposure: ("time a worker's loss is fatal", .exposure(to: "worker"))
+            case .zoneExposure: ("time a zone's loss is fatal", .exposure(to: "zone"))
             }
         return Figure(
             id: figure.id.rawValue, kind: .year, words: words,
@@ -82,6 +84,7 @@ struct DiffFigures {
             after: .init(text: figure.text(figure.after), value: figure.after), differs: figure.verdict != nil,
             verdict: figure.verdict
         ).resting(on: figure.id == .downtimeMinutes ? (figure.after > figure.before ? new : old).year?.estimate : nil)
+            .explained(by: figure.verdict == nil ? nil : cause)
     }
 
     /// The row for the resource that runs out first; empty if neither side has a capacity forecast.
@@ -127,7 +130,10 @@ extension DiffResult.Figure.Cell {
         if !remarks.isEmpty { effect += " (\(remarks.joined(separator: ", ")))" }
         var details: [String] = []
         if event.subject != nil { details.append(event.words) }
-        if event.ends == .alone, event.downtime.p99 != 0 { details.append(Self.tail(of: event)) }
+        if event.ends == .alone, event.downtime.p99 != 0 {
+            details.append(
+                "writes stop for \(Self.time(event.downtime.p99)) \(Phrase.atTail(runs: event.downtime.count))")
+        }
         if let action = event.then { details.append("to recover, \(action.title.lowercasedFirst)") }
         if !event.isExplainedByConsequence, event.then == nil { details.append(event.thenColumn) }
         details.removeAll(where: \.isEmpty)

@@ -145,6 +145,10 @@ package struct OverviewSurvey: Sendable {
         }
     }
 
+    func runCount(of reports: [OverviewReport]) -> Int {
+        reports.map(\.study.assessment.effort.runCount).min() ?? options.runCount
+    }
+
     func result(of reports: [OverviewReport]) -> OverviewResult {
         let clusters = reports.map(\.overview)
         let conditions = reports.flatMap(\.conditions)
@@ -154,7 +158,7 @@ package struct OverviewSurvey: Sendable {
             header: ResultHeader(format: OverviewResult.format, version: ResultHeader.currentVersion),
             command: CommandText.of("overview", options.input.arguments + arguments, options.input.overrides),
             seed: UInt64(options.seed),
-            replications: reports.map(\.study.assessment.effort.runCount).min() ?? options.runCount,
+            replications: runCount(of: reports),
             complete: isComplete, answer: clusters.map { "\($0.name): \($0.headline)." }.joined(separator: " "),
             clusters: clusters, gate: gate.isEmpty ? nil : .init(passed: passed, conditions: conditions),
             basis: ResultBasis(joining: reports.map(\.envelope.provenance)))

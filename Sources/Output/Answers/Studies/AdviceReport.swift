@@ -51,7 +51,9 @@ struct AdviceReport {
             let verb = state.kubernetes == nil ? "kill" : "delete"
             let loss: Fault.MasterFault = state.kubernetes == nil ? .crash : .deletePod
             lostServers = try SampleSize(model).lostServers.map { server in
-                .init("\(verb) \(model.name(ofProcess: server))", try today.result(of: .master(loss, server)))
+                .init(
+                    "\(verb) \(model.name(ofProcess: server))", try today.result(of: .master(loss, server)),
+                    in: today.state)
             }
             let planner = Planner(today, goal: request.goal, reader: reader)
             let plan = try planner.plan()
@@ -94,7 +96,7 @@ extension AdviceReport {
         let isSimulated = !unsimulatedKinds.contains(.loseWorker) && !unsimulatedKinds.contains(.loseZone)
         let simulatedLosses = isSimulated ? losses.losses + losses.domains : []
         let lostWorkers = simulatedLosses.compactMap { loss in
-            loss.result.map { AdviseResult.Fault("lose \(loss.name)", $0) }
+            loss.result.map { AdviseResult.Fault("lose \(loss.name)", $0, in: state) }
         }
         let otherEvents = study.events.filter { ![.loseWorker, .loseZone, .deletePod].contains($0.kind) }
         var result = AdviseResult(
@@ -106,7 +108,8 @@ extension AdviceReport {
             machines: safetyTable.workers.map { safety($0, simulatedLosses) },
             zones: safetyTable.domains.compactMap { zone($0, simulatedLosses) },
             servers: safetyTable.servers.map { safety($0, simulatedLosses) },
-            faults: lostWorkers + lostServers + otherEvents.map { .init($0.phrase, $0.result) }, proposals: proposals,
+            faults: lostWorkers + lostServers + otherEvents.map { .init($0.phrase, $0.result, in: state) },
+            proposals: proposals,
             proposed: proposed, rescue: rescue, provenance: envelope.provenance)
 
         if !isSimulated {
@@ -173,7 +176,7 @@ extension AdviceReport {
             quorum: row.verdict.quorum, shardsWithoutCopy: names(row.verdict.shardsWithoutCopy.map { shards[$0][0] }),
             recovers: row.isSurvived, probabilities: probabilities, fatalAfterPromotionOf: names(row.fatalAfter),
             verdict: loss.map { VerdictValue($0.verdict) } ?? VerdictValue(),
-            simulated: loss?.surprise == nil ? nil : loss?.survived.value.finite(decimals: 6))
+            simulated: loss?.isWorseThanRules == true ? loss?.survived.value.finite(decimals: 6) : nil)
     }
 
     private func zone(_ row: SafetyTable.Row, _ losses: [WorkerLosses.Loss]) -> ZoneLoss? {
@@ -285,9 +288,9 @@ extension AdviseResult {
 }
 
 extension AdviseResult.Fault {
-    fileprivate init(_ name: String, _ result: FaultResult) {
+    fileprivate init(_ name: String, _ result: FaultResult, in state: ClusterState) {
         self.init(
             fault: name, aftermath: AftermathShares(result.aftermath), outage: DurationSummary(result.downtime),
-            why: result.obstacle?.rawValue)
+            why: result.runs.allSatisfy(\.isRecovered) ? nil : Diagnosis(of: result, in: state).brief)
     }
 }

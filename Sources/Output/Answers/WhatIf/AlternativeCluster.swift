@@ -161,10 +161,10 @@ struct AlternativeCluster {
     }
 
     /// The command that finds the sizes which this cluster needs.
-    var capacityCommand: String { CommandText.followUp("capacity", input.arguments, input.overrides) }
+    var capacityCommand: String { command("capacity") }
 
-    /// The command that lists its findings, with their fixes.
-    var checkCommand: String { CommandText.followUp("check", input.arguments, input.overrides) }
+    /// Another command about the cluster with these settings.
+    func command(_ name: String) -> String { CommandText.followUp(name, input.arguments, input.overrides) }
 
     /// Whether this alternative changes today's masters or their replicas, while today's roles are unsafe and could be
     /// made safe.

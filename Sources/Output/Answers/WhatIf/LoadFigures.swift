@@ -25,6 +25,8 @@ struct LoadFigures {
     /// Nil unless the servers evict.
     private let eviction: LimitForecast?
     private let hitRate: HitRateFigures
+    private let capacity: CapacityModel?
+    private let seed: UInt64
     /// The estimated settings behind most of the latency, and behind the load of a thread; nil if they are known.
     private var latencyEstimate: String?
     private let threadEstimate: String?
@@ -34,6 +36,8 @@ struct LoadFigures {
         let model = side.report.loaded.model
         let traffic = model.workload.map { $0.demand.reads.value + $0.demand.writes.value } ?? 0
         let capacity = traffic > 0 ? CapacityModel(model) : nil
+        self.capacity = capacity
+        seed = side.report.study.assessment.effort.seed
         isSizeKnown = model.workload?.isSizeKnown == true
         requests =
             side.report.capacity?.requests
@@ -47,6 +51,15 @@ struct LoadFigures {
         let isCommandTimeKnown: Bool = capacity?.demand.server.commandTime != Demand().server.commandTime
         threadEstimate = isCommandTimeKnown || capacity?.hasMeasuredThread == true ? nil : "demand.server.commandTime"
         latencyEstimate = requests.flatMap { mainEstimate(of: $0, in: model) }
+    }
+
+    /// It takes a few short simulations.
+    private var latencyCause: FigureCause? {
+        guard let requests, let capacity else { return nil }
+        if roundTrip > requests.latency { return .network(roundTrip: roundTrip) }
+        return LatencyCause(capacity, seed: seed).map {
+            .latency($0, threadLoad: requests.threadLoad, in: capacity.model)
+        }
     }
 
     /// The setting behind the largest part of the latency, if it is an estimate.
@@ -96,7 +109,10 @@ struct LoadFigures {
         // The order is that of importance: clients notice the latency and evicted keys, but not the last two.
         let requests: [Figure] = requestFigures(with: other).map { figure in
             let slower: LoadFigures = figure.verdict == .better ? self : other
-            if figure.id == Self.latencyID { return figure.resting(on: slower.latencyEstimate) }
+            if figure.id == Self.latencyID {
+                return figure.resting(on: slower.latencyEstimate).explained(
+                    by: figure.verdict == nil ? nil : slower.latencyCause)
+            }
             return figure.resting(on: figure.id == "busiestThread" ? slower.threadEstimate : nil)
         }
         let cache = hitRate.figures(with: other.hitRate) + [evictionFigure(with: other)].compactMap(\.self)

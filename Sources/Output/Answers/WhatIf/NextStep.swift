@@ -14,12 +14,15 @@ struct NextStep {
         let events: [DiffResult.Figure] = cluster.eventsToExplain
         // `check` and `capacity` take settings, but no steps of a plan.
         let hasOnlySettings: Bool = alternative.patch == nil && !alternative.settings.isEmpty
-        if let worse = events.first(where: { $0.verdict == .worse }) {
+        if let cost = cluster.leadingCost, let remedy = cost.advice, hasOnlySettings {
+            advice = remedy
+            command = Self.study(of: cost, limits: limits).map(alternative.command)
+        } else if let worse = events.first(where: { $0.verdict == .worse }) {
             advice = "Avoid this change if you can. If not, look for a fix for \(worse.id)."
             command = ask(alternative.words + [worse.id])
         } else if hasOnlySettings, cluster.newFindings?.contains(where: { $0.severity != .note }) == true {
             advice = "Before you make this change, read the advice on its new findings."
-            command = alternative.checkCommand
+            command = alternative.command("check")
         } else if hasOnlySettings, alternative.isAboutLoad, !limits.isEmpty {
             let isExceeded: Bool = limits.contains { $0.isExceeded && $0.limit.kind != .eviction }
             advice =
@@ -30,6 +33,15 @@ struct NextStep {
         } else if let down = events.first(where: { $0.after.isDown == true }) {
             advice = "Next, look for a fix for \(down.id)."
             command = ask(alternative.words + [down.id])
+        }
+    }
+
+    /// The command that compares the remedies for a figure; nil if there is nothing to compare.
+    private static func study(of figure: DiffResult.Figure, limits: [LimitForecast]) -> String? {
+        switch figure.kind {
+        case .year: "availability"
+        case .load: limits.contains { $0.isExceeded && $0.limit.kind != .eviction } ? "capacity" : nil
+        default: ["writesLost": "losses", "falseFailovers": "tradeoff"][figure.id]
         }
     }
 }

@@ -117,7 +117,7 @@ struct TradeOffs {
         if !after.canFailOver { figure.after.text = "failovers stall" }
         let isSideEffectOfHarm: Bool = figure.verdict == .better && Self.onlyDelaysElections(new, comparedWith: old)
         if isSideEffectOfHarm || !before.canFailOver || !after.canFailOver { figure.verdict = nil }
-        return figure
+        return figure.explained(by: figure.verdict == .worse ? .falseFailovers(after, in: new) : nil)
     }
 
     /// Whether servers pause as often as before, but NFS or the network is slower. That hinders real failovers too.
@@ -139,10 +139,12 @@ struct TradeOffs {
             else { return nil }
             return Summary(runs.map(\.writesLost))?.meanEstimate(atLeast: 0)
         }
-        guard let before = mean(today), let after = mean(other) else { return nil }
+        guard let before = mean(today), let after = mean(other), let changed = other.events[event] else { return nil }
+        let cause: FigureCause? = .lostWrites(in: changed.result.runs.map(\.outcome), changed.assessment.model)
         return Self.figure(
             "writesLost", today.events.count == 1 ? "lost writes" : "lost writes in \(event)",
-            from: before.value.rounded(), to: after.value.rounded(), differs: Self.differ(before, after, by: 1))
+            from: before.value.rounded(), to: after.value.rounded(), differs: Self.differ(before, after, by: 1)
+        ).explained(by: after.value.rounded() > 0 ? cause : nil)
     }
 
     private func eventWhoseLostWritesChangeMost(in alternatives: [WhatIfSide.Results]) -> String? {
@@ -171,6 +173,12 @@ struct TradeOffs {
             "shardsDown", "shards down at once", from: Double(before), to: Double(after), differs: differs)
         figure.before.text += " of \(old.shape.masters)"
         figure.after.text += " of \(new.shape.masters)"
-        return before + after > 0 ? figure : nil
+        guard before + after > 0 else { return nil }
+        // Without a quorum of masters, all shards stop with either value of the directive.
+        let lacksQuorum: Bool =
+            other.onlyEvent?.result.runs.contains { run in
+                run.outcome.delays.contains { $0.hindrance?.kind == .noQuorum }
+            } ?? false
+        return figure.explained(by: after == new.shape.masters && !lacksQuorum ? .allShardsDown(in: new) : nil)
     }
 }

@@ -145,8 +145,9 @@ struct WhatIfHeadline {
                         + figure.estimateClause)
             }
         }
-        let findings = (cluster.newFindings ?? []).count { $0.severity != .note }
-        if direction == .worse, findings > 0 { clauses.append("it causes \(Phrase.count(findings, "new finding"))") }
+        if direction == .worse, let finding = cluster.newFindings?.first(where: { $0.severity != .note }) {
+            clauses.append("there is a new risk" + (finding.headline.map { " (\($0))" } ?? ""))
+        }
         return Array(clauses.prefix(2))
     }
 

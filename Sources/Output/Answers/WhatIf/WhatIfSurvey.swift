@@ -96,18 +96,18 @@ package struct WhatIfSurvey {
         }
         let comparisons = try clusterChoices.map(comparison(choosing:))
         let clusters = comparisons.flatMap(\.clusters)
-        let overviews = overviewSurvey.result(of: comparisons.flatMap(\.reports))
+        let reports: [OverviewReport] = comparisons.flatMap(\.reports)
         let runsOption = options.requestedRuns.map { ["--runs", "\($0)"] } ?? []
         let input = options.input
         var result = DiffResult(
             format: DiffResult.format, version: ResultHeader.currentVersion,
-            roles: DiffSurvey.roles(query: overviews.clusters.first?.roles.query, use: "and pass that file too"),
+            roles: DiffSurvey.roles(query: reports.first?.envelope.header.roles?.query, use: "and pass that file too"),
             command: CommandText.of(
                 "what-if", input.paths + words + input.demandOption + runsOption + gate.arguments, input.overrides),
-            seed: UInt64(options.seed), replications: overviews.replications, old: input.name,
+            seed: UInt64(options.seed), replications: overviewSurvey.runCount(of: reports), old: input.name,
             new: words.joined(separator: " "), answer: clusters.byName.map(\.summary).joined(separator: " "),
             clusters: clusters, gone: [],
-            added: [], basis: overviews.basis)
+            added: [], basis: ResultBasis(joining: reports.map(\.envelope.provenance)))
         result.gate = gate.judge(result)
         return (result, comparisons[0].folder)
     }

@@ -60,7 +60,9 @@ struct ComparisonNotes {
     /// The causes of the events' results, the most important first. With several alternatives, the worse ones lead.
     var explanations: [String] {
         guard clusters.count > 1 else { return clusters.flatMap(\.explanations) }
-        let worse: [DiffResult.Cluster] = clusters.filter { $0.eventsToExplain.first?.verdict == .worse }
+        let worse: [DiffResult.Cluster] =
+            clusters.filter { $0.eventsToExplain.first?.verdict == .worse }
+            + clusters.filter { $0.leadingCost != nil && $0.eventsToExplain.first?.verdict != .worse }
         return (worse.isEmpty ? table.clusters.suffix(1) : worse).compactMap { cluster in
             cluster.explanations.first.map { "With \(cluster.alternative?.label ?? ""), \($0.lowercasedFirst)" }
         }

@@ -66,10 +66,14 @@ package struct ComparisonScreen {
             } else if let brief = briefFindings {
                 findings = brief
                 briefFindings = nil
-            } else if explanations.count > 1 {
+            } else if explanations.count > 2 {
                 explanations.removeLast()
             } else if !details.isEmpty {
                 details = []
+            } else if let row = leastImportantRow, row.importance == .extra {
+                omitted.append(rows.remove(at: row.index))
+            } else if explanations.count > 1 {
+                explanations.removeLast()
             } else if findings.count > 1 {
                 findings.removeLast()
                 omittedFindings += 1

@@ -13,8 +13,41 @@ extension DiffResult.Cluster {
         return Array((cured + better).prefix(1)) + events.filter { $0.before.isDown == true && $0.after.isDown == true }
     }
 
-    /// A paragraph for each of those events. Of unnamed events with the same cause, only the first has one.
+    /// The other figures whose cause an answer shows: those that get worse, and the costs of a named event.
+    package var costsToExplain: [DiffResult.Figure] {
+        let isAboutOneEvent: Bool = alternative?.events.count == 1
+        return (figures ?? []).filter { figure in
+            let isCostOfEvent: Bool = isAboutOneEvent && DiffResult.Figure.costsOfEvent.contains(figure.id)
+            return figure.cause != nil && (figure.verdict == .worse || isCostOfEvent)
+        }
+    }
+
+    /// The figure whose harm the headline names first; nil if that is an event, or if nothing gets worse.
+    package var leadingCost: DiffResult.Figure? {
+        guard alternative?.events.isEmpty != false, brokenEvents.isEmpty, let cost = costsToExplain.first else {
+            return nil
+        }
+        return cost.id == figures?.first?.id || eventsToExplain.first?.verdict != .worse ? cost : nil
+    }
+
+    /// The causes in the order of the headline. Today's problems come last.
     package var explanations: [String] {
+        var costs: [String] = costsToExplain.map { "Why (\($0.words)): \($0.cause ?? "")." }
+        if let gain = figures?.first(where: { $0.kind == .load && $0.verdict == .better }), let cause = gain.cause {
+            costs.append("Why the latency improves: without the change, \(cause).")
+        }
+        let events: [String] = eventExplanations
+        if alternative?.events.isEmpty == false { return events + costs }
+        guard eventsToExplain.first?.verdict != nil else { return costs + events }
+        let leading: Int = leadingCost == nil ? 0 : 1
+        let parts: [ArraySlice<String>] = [
+            costs.prefix(leading), events.prefix(1), costs.dropFirst(leading), events.dropFirst(),
+        ]
+        return Array(parts.joined())
+    }
+
+    /// A paragraph for each of `eventsToExplain`. Of unnamed events with the same cause, only the first has one.
+    private var eventExplanations: [String] {
         let named: Int = alternative?.events.count ?? 0
         var causes: Set<String> = []
         return eventsToExplain.compactMap { event in
@@ -33,7 +66,7 @@ extension DiffResult.Cluster {
                 return "Why \(event.id) improves: without the change, \(before.brief). With it, \(now)."
             }
             if named == 0, event.verdict == nil, alternative?.label.isEmpty == false {
-                return "With or without the change, \(event.id) is DOWN:  \(diagnosis.text)."
+                return "With or without the change, \(event.id) is DOWN: \(diagnosis.text)."
             }
             return "Why (\(event.id)): \(diagnosis.paragraph)"
         }
