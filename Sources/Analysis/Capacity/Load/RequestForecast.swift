@@ -1,3 +1,4 @@
+import LoadSimulator
 import Statistics
 package import SystemModel
 
