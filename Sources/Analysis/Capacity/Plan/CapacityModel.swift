@@ -46,11 +46,13 @@ package struct CapacityModel: Sendable {
         self.directives = directives
         self.volumeBytes = volumeBytes.map(Double.init)
         self.demand = demand
-        site = ClusterSite(model, placesPods: placesPods)
+        let site = ClusterSite(model, placesPods: placesPods)
+        self.site = site
         profile = LoadProfile(demand, in: model)
         observations = Self.observations(demand, in: model, slots: profile.shards.map(\.slots))
         let work = SnapshotWork(demand, directives: directives, version: model.engine.version)
-        speeds = work.applied(to: demand).throttled(to: site.coreShare)
+        let speeds: Demand = work.applied(to: demand).throttled(to: site.coreShare)
+        self.speeds = speeds
         nanosecondsToFreeKey = model.engine.rules.nanosecondsToFreeKey + work.nanosecondsToFreeElements
         resyncSpeeds = site.resyncSpeeds(of: speeds)
         let layout = StorageLayout(model.engine.version)
