@@ -315,7 +315,8 @@ let package = Package(
         module(
             "Sizing",
             [
-                "Alternatives", "Assessment", "Capacity", "ClusterModel", "RedisCluster", "Runbook", "Statistics",
+                "Alternatives", "Assessment", "Capacity", "ClusterModel", "LoadSimulator", "RedisCluster", "Runbook",
+                "Statistics",
                 "Survival", "SystemModel",
             ]),
         // Bytes in, values out: RESP2 and RESP3. No I/O.
@@ -413,7 +414,8 @@ let package = Package(
             [
                 "Alternatives", "Assessment", "Availability", "Capacity", "Clients", "ClusterModel", "Dataset",
                 "Design", "DesignFolders", "DiscreteEvent", "Experiments", "FieldChanges", "Findings", "HelmCharts",
-                "Indirection", "InputFields", "JSON", "Kubernetes", "Manifests", "ModelFile", "ModelSources",
+                "Indirection", "InputFields", "JSON", "Kubernetes", "LoadSimulator", "Manifests", "ModelFile",
+                "ModelSources",
                 "OperatingSystem", "Parallelism", "PatchFolders", "Patching", "Planning", "Quantities", "Randomness",
                 "Recording", "RedisCluster", "Replay", "Requests", "Results", "RolloutSimulation", "Rollouts",
                 "Runbook", "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Settings", "Sizing", "Statistics",

@@ -1,4 +1,5 @@
 package import Capacity
+import LoadSimulator
 import Statistics
 import SystemModel
 
