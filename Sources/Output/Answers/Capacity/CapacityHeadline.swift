@@ -1,5 +1,6 @@
 import Capacity
 import Dataset
+import LoadSimulator
 import Results
 import Settings
 import Statistics

@@ -2,6 +2,7 @@ import Assessment
 import Capacity
 import Dataset
 import InputFields
+import LoadSimulator
 import ModelFile
 import Planning
 import Results
