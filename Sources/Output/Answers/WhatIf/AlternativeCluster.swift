@@ -46,7 +46,8 @@ struct AlternativeCluster {
         }
         self.words = words
         isAboutLoad = question.isAboutLoad
-        draft = try Self.draft(of: settings, question, today)
+        let draft: InputDraft = try Self.draft(of: settings, question, today)
+        self.draft = draft
         self.input = input.replacing(overrides: AlternativeReader.merging(input.overrides, with: settings.map(\.text)))
         var stepNames = Proposal.Kind.allCases.filter(question.steps.contains).map(\.traits.id)
         if question.takesPlan { stepNames.append("the plan") }
