@@ -68,6 +68,7 @@ package enum ModelReader {
             if !replies.supplementsFile { loaded.demand = try DemandReader.read(overrides: demandOverrides) }
         }
         try loaded.addHistory(input.history, of: directory)
+        loaded.useStatedDate(with: input.history)
         return loaded.demand == nil ? loaded.withoutDemand : loaded
     }
 

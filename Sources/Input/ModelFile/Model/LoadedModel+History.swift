@@ -28,4 +28,17 @@ extension LoadedModel {
         if demand == nil { demand = try DemandReader.read(overrides: []) }
         demand?.history = history
     }
+
+    /// Applies `demand.today`. A file's date belongs to the history beside it, so another or a newer one still ages.
+    mutating func useStatedDate(with input: HistoryInput) {
+        guard let date = demand?.statedToday else { return }
+        if let history = demand?.history, demand?.origin(of: "today") != .option {
+            let isNewer: Bool = (history.total + history.shards.flatMap(\.days)).contains { $0.date > date }
+            guard case .model = input.source, !isNewer else {
+                demand?.provenance.removeAll { $0.path == "today" }
+                return
+            }
+        }
+        today = date
+    }
 }

@@ -14,6 +14,9 @@ extension Demand {
     /// The largest amount that a file may state. Decades of compound growth would exceed it.
     private static let largestAmount: Double = 1e12
 
+    /// The setting `today`, which replaces the current date.
+    package var statedToday: CivilDate? { provenance.first { $0.path == "today" }.flatMap { CivilDate($0.value) } }
+
     /// The `asOf` that the user stated, if `advanced(to:)` has since changed the amounts; otherwise nil.
     package var grownSince: CivilDate? {
         let stated = provenance.first { $0.path == "asOf" }.flatMap { CivilDate($0.value) }
@@ -25,7 +28,7 @@ extension Demand {
     ///
     /// An amount from `--set` is today's already, unless `--set` also gives the date.
     package func advanced(to today: CivilDate?) -> Demand {
-        guard let today, let asOf, asOf < today else { return self }
+        guard let today = statedToday ?? today, let asOf, asOf < today else { return self }
         var current = after(months: Double(today.days - asOf.days) / Self.daysPerMonth)
         current.asOf = today
         for (key, path) in Self.growingAmounts {

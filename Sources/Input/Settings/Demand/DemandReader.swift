@@ -49,6 +49,11 @@ package enum DemandReader {
                 instead: "merge it into the first")
         }
         var root = documents.first ?? YAMLNode(content: .mapping([]), location: .start(of: file.path))
+        // A file that only says how to use a history leaves the amounts to that history.
+        if let keys = root["spec"]?.entries?.map(\.key), !keys.isEmpty, Set(keys).isSubset(of: ["today", "ignoreDays"])
+        {
+            root = withEmptyAmounts(root)
+        }
         for text in growthLast(overrides) { root = apply(text, to: root, log) }
         return demand(of: root, log)
     }
@@ -56,16 +61,7 @@ package enum DemandReader {
     /// Builds a workload from `--set` options alone, for a live cluster that supplies the rest.
     package static func read(overrides: [String]) throws(ModelError) -> Demand {
         let log = DiagnosticLog()
-        let location = InputLocation.start(of: "--set")
-        func mapping(_ entries: [(String, YAMLNode)]) -> YAMLNode {
-            YAMLNode(
-                content: .mapping(entries.map { YAMLNode.Entry(key: $0, keyLocation: location, value: $1) }),
-                location: location)
-        }
-        // An amount that is measured later needs an entry now, to receive its growth.
-        func scalar(_ text: String) -> YAMLNode { YAMLNode(content: .scalar(text, .plain), location: location) }
-        let placeholder = mapping([("value", scalar("0")), ("source", scalar("default"))])
-        var root = mapping([("spec", mapping(growingAmounts.map { ($0, placeholder) }))])
+        var root = withEmptyAmounts(YAMLNode(content: .mapping([]), location: .start(of: "--set")))
         for text in growthLast(overrides) { root = apply(text, to: root, log) }
         var demand = Demand()
         if let spec = Fields(root, "the workload", log)?.section("spec", "spec") {
@@ -73,6 +69,16 @@ package enum DemandReader {
         }
         try log.throwIfFailed()
         return demand
+    }
+
+    /// An amount that is measured later needs an entry now, to receive its growth.
+    private static func withEmptyAmounts(_ root: YAMLNode) -> YAMLNode {
+        let location: InputLocation = root.location
+        let entries: [YAMLNode.Entry] = [("value", "0"), ("source", "default")].map { key, text in
+            .init(key: key, keyLocation: location, value: YAMLNode(content: .scalar(text, .plain), location: location))
+        }
+        let empty = YAMLNode(content: .mapping(entries), location: location)
+        return growingAmounts.reduce(root) { $0.replacing(["spec", $1], by: empty) ?? $0 }
     }
 
     // MARK: Sections
@@ -145,25 +151,30 @@ package enum DemandReader {
         demand.shards = ShardListReader.read(spec, log)
         // A skew from --set replaces the file's list of shards.
         if ["hottestShard", "hottestLoad"].contains(where: { demand.origin(of: $0) == .option }) { demand.shards = [] }
-        readDate(spec, &demand, log)
+        demand.asOf = readDate("asOf", spec, &demand, log)
+        readDate("today", spec, &demand, log)
         readValues(spec, &demand, log)
     }
 
-    private static func readDate(_ spec: Fields, _ demand: inout Demand, _ log: DiagnosticLog) {
-        guard let text = spec.text("asOf") else { return }
+    @discardableResult
+    private static func readDate(_ key: String, _ spec: Fields, _ demand: inout Demand, _ log: DiagnosticLog)
+        -> CivilDate?
+    {
+        guard let text = spec.text(key) else { return nil }
         let possibleDates = DateText.days(text)
-        let location = spec.take("asOf")?.location ?? spec.node.location
+        let location = spec.take(key)?.location ?? spec.node.location
         guard possibleDates.count == 1 else {
-            return log.error(
-                at: location, "\"\(YAMLNode.shortened(text))\" as asOf",
+            log.error(
+                at: location, "\"\(YAMLNode.shortened(text))\" as \(key)",
                 possibleDates.isEmpty
                     ? "it must be a day of the calendar, with a four-digit year"
                     : "it may mean \(possibleDates[0]) or \(possibleDates[1])",
                 instead: "write a date such as 2026-11-01")
+            return nil
         }
-        demand.asOf = possibleDates[0]
         let source = if case .option = location { "--set" } else { "the workload file" }
-        demand.provenance.append(.init(path: "asOf", value: possibleDates[0].description, source: source))
+        demand.provenance.append(.init(path: key, value: possibleDates[0].description, source: source))
+        return possibleDates[0]
     }
 
     private static let expectedLoadFactor = "the busiest shard's requests over the average shard's, such as 1.3,"
