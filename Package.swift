@@ -336,8 +336,8 @@ let package = Package(
         module(
             "LiveCapacity",
             [
-                "CEvent", "COpenSSL", "Dataset", "LiveCluster", "RESP", "RedisClient", "RedisCluster", "RedisText",
-                "SystemModel",
+                "CEvent", "COpenSSL", "Dataset", "LiveCluster", "OperatingSystem", "RESP", "RedisClient",
+                "RedisCluster", "RedisText", "SystemModel",
             ]),
         // Writes a live cluster as the files of a model.
         module(

@@ -1,10 +1,10 @@
-import LiveCapacity
 import SavedText
 import Settings
 import SystemModel
 import Testing
 
 @testable import Dataset
+@testable import LiveCapacity
 
 @Suite("History files")
 struct HistoryFileTests {
@@ -26,6 +26,7 @@ struct HistoryFileTests {
         history.hours = (0..<24).map { Double($0) * 1.5 }
         history.findGaps()
         history.isUTC = false
+        history.missesPeaks = true
         history.warnings = ["Scrapes are rare, \"so\" to speak."]
         let file = try read(HistoryFile.text(of: history))
         #expect(file.history == history)
@@ -64,12 +65,27 @@ struct HistoryFileTests {
         ("Time,keys\n2026-03-14,9\n2062-03-15,1", "h.csv:3:1", "days after the date before it"),
         ("Time,memory (TiB)\n2026-03-14,9000000", "h.csv:2:12", "too large"),
         ("Time,memory\n2026-03-14,1536", "h.csv:1:6", "too small to be bytes"),
+        ("Time,name,keys\n2026-03-14,a,1\n2026-03-14,b,1", "h.csv:3:1", "differs from line 2"),
+        ("Time,cache-0 keys\n2026-03-14,1", "h.csv:1:6", "one server"),
+        ("Time,GetTypeCmds\n2026-03-14,1", "h.csv:1:6", "per minute"),
+        ("Time,FreeableMemory,keys\n2026-03-14,1,1", "h.csv:1:6", "unused memory"),
         ("Time,keys\n2026-03-14,", "h.csv:1:1", "without data"),
         ("Time,cache-0\n2026-03-14,1", "h.csv:1:1", "not a history"),
     ])
     func refusals(text: String, location: String, cause: String) {
         let message = #expect(throws: Diagnostic.self) { try read(text) }?.description ?? ""
         #expect(message.hasPrefix(location) && message.contains(cause), "\(message)")
+    }
+
+    @Test func dailySamplesMissThePeaks() throws {
+        #expect(try read("Time,keys", "2026-03-14,1", "2026-03-15,1", "2026-03-15,1").history.missesPeaks)
+        #expect(try !read("Time,peak keys", "2026-03-14,1", "2026-03-15,1").history.missesPeaks)
+    }
+
+    @Test func anExportShowsWhetherItsPeaksCoincide() throws {
+        let rows = (0..<24).map { "\(1_773_446_400 + $0 * 3600),\($0 == 12 ? 600 : 60),\($0 == 3 ? 40 : 10)" }
+        let day = try read("Time,GetTypeCmds per minute,writes", rows.joined(separator: "\n")).history.total[0]
+        #expect(day.figures[.overlap]?.peak == 0.25 && day.figures[.reads]?.peak == 10)
     }
 
     @Test func missingDataIsNoLowLoad() throws {
@@ -135,7 +151,7 @@ struct RangeReplyTests {
         let scraped = try ScrapedHistory(of: target, source: "", now: Self.now, window: 10) { query in
             count += 1
             guard query.end - query.start < daysAllowed * 86_400 || query.step == 3600 else {
-                return RangeReply(status: 422, body: Array("too many samples".utf8))
+                return RangeReply(status: 504, body: Array("Gateway Time-out".utf8))
             }
             let isEmpty = query.expression.contains("cluster_") || query.expression.contains("master_host")
             let values = stride(from: query.start, through: query.end, by: query.step).map { "[\($0),\"100\"]" }
@@ -152,6 +168,48 @@ struct RangeReplyTests {
         let (few, many) = (try read(pods: 2), try read(pods: 20))
         #expect(few.queries == many.queries)
         #expect(many.history.total.map { $0.figures[.keys]?.peak } == Array(repeating: 2000, count: 10))
+    }
+
+    @Test func eachPeriodHasItsOwnRateWindow() {
+        let counts = Dictionary(uniqueKeysWithValues: (5...20).map { ($0, $0 < 12 || $0 == 16 ? 7.0 : 61) })
+        let expected: [SamplePeriod] = [
+            .init(days: 0...4, rateWindow: 9000, isRaw: false), .init(days: 5...11, rateWindow: 1500),
+            .init(days: 12...20),
+        ]
+        #expect(SamplePeriod.all(in: 0...20, counts: counts) == expected)
+        var days: [LoadHistory.Day] = [12.0, 50].enumerated().map {
+            .init(date: CivilDate(days: $0), figures: [.writes: .init(peak: $1, usual: 10)])
+        }
+        days.restorePeaks(on: [0])
+        #expect(days[0].figures[.writes]?.peak == 50)
+    }
+
+    @Test func retriesAreBounded() {
+        #expect((0...4).map { RetryPolicy.wait(afterRetries: $0, retryAfter: nil, now: 0) } == [1, 2, 4, 8, nil])
+        let headers: [String] = ["7", "Sat, 14 Mar 2026 00:01:30 GMT", "3600", "soon"]
+        #expect(headers.map { RetryPolicy.wait(afterRetries: 0, retryAfter: $0, now: Self.now) } == [7, 30, nil, 1])
+    }
+
+    @Test func twoClustersAreNotMerged() {
+        let error = #expect(throws: HistoryError.self) {
+            try ScrapedHistory(of: HistoryTarget(selector: "a=\"b\""), source: "", now: Self.now, window: 3) { query in
+                let values = stride(from: query.start, through: query.end, by: query.step).map { "[\($0),\"100\"]" }
+                let series = (0..<4).map {
+                    #"{"metric":{"pod":"a-\#($0 % 2)","env":"e\#($0 / 2)","instance":"127.0.0.\#($0):9121"},"#
+                        + #""values":[\#(values.joined(separator: ","))]}"#
+                }
+                let body = #"{"status":"success","data":{"result":[\#(series.joined(separator: ","))]}}"#
+                return RangeReply(status: 200, body: Array(body.utf8))
+            }
+        }
+        #expect(error?.description.contains(#"--history-selector 'a="b",env="e0"'"#) == true)
+    }
+
+    @Test func aModulesWritesAreWrites() throws {
+        let expression: String = MetricExpressions(selector: "a=b", label: "pod").writes
+        let writes = try Regex(String(expression.split(separator: "\"")[1]))
+        let names: [String] = ["json.set", "BF.MADD", "json.get", "ft.search"]
+        #expect(names.map { $0.wholeMatch(of: writes) != nil } == [true, true, false, false])
     }
 
     @Test func aQueryThatIsTooLargeIsSplit() throws {

@@ -93,6 +93,7 @@ struct HistoryAccessTests {
         var closedPort = ""
         try withServer { port, _ in
             closedPort = port
+            try expect("http://127.0.0.1:\(port)/busy --history-window 1d", says: Self.accepted)
             try expect("http://127.0.0.1:\(port)/large", says: "more than 16 MiB")
             try expect("http://127.0.0.1:\(port)/short", says: "without a complete HTTP reply")
             try expect("https://127.0.0.1:\(port)/any", says: "whether it needs http://")

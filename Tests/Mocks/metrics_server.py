@@ -5,11 +5,13 @@ arguments, it uses TLS.
 """
 
 import http.server
+import itertools
 import ssl
 import sys
 import time
 
 EMPTY = b'{"status":"success","data":{"resultType":"matrix","result":[]}}'
+BUSY_STATUSES = itertools.cycle([429, 502, 200])
 LOGINS = {"token": "Bearer s3cret-token", "basic": "Basic YWRhOnMzY3JldA=="}
 
 
@@ -19,6 +21,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
         self.send_header("Content-Length", str(length or len(body)))
         if location:
             self.send_header("Location", location)
+        if status in (429, 502):
+            self.send_header("Retry-After", "0")
         self.end_headers()
         self.wfile.write(body)
 
@@ -37,6 +41,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
             self.reply(307, location=f"/token/{rest}")
         elif kind == "elsewhere":
             self.reply(302, location=f"http://localhost:{self.server.server_port}/stolen/{rest}")
+        elif kind == "busy":
+            self.reply(next(BUSY_STATUSES), EMPTY)
         elif kind == "large":
             self.reply(200, EMPTY, length=1 << 30)
         elif kind == "short":

@@ -20,7 +20,7 @@ struct HistoryOptions: ParsableArguments {
         completion: .file())
     var source: String?
 
-    @Option(help: ArgumentHelp("The time to read. (default: 90d, or all of a file)", valueName: "time"))
+    @Option(help: ArgumentHelp("The time to read. (default: 13months, or all of a file)", valueName: "time"))
     var historyWindow: String?
 
     @Option(help: ArgumentHelp("The labels of the series. (default: from the pods' names)", valueName: "matchers"))
@@ -47,10 +47,11 @@ struct HistoryOptions: ParsableArguments {
     private static let passwordVariable = "REHEARSE_HISTORY_PASSWORD"
     /// The local end of the port-forward that `kubectl rehearse` has started for a Service.
     private static let forwardVariable = "REHEARSE_HISTORY_FORWARD"
-    private static let defaultDays = 90
+    /// Thirteen months, which include last year's peak season.
+    private static let defaultDays = 397
     private static let maxDays = 1100
     /// The time for all requests together.
-    private static let maxMinutes = 20
+    private static let maxMinutes = 60
     private static let secretWords = ["auth", "token", "key", "secret", "cookie", "passw", "credential"]
 
     private var serverArguments: [String] {

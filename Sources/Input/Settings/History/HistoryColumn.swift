@@ -27,7 +27,7 @@ enum HistoryColumn: Hashable {
     private static let exported: [LoadHistory.Metric] = [.memory, .keys, .reads, .writes, .evictions, .maxMemory]
     private static let unrelatedWords: Set<String> = [
         "rss", "fragmentation", "hit", "hits", "miss", "misses", "latency", "duration", "ratio", "percent", "expiring",
-        "expired", "expires", "free", "errors",
+        "expired", "expires", "free", "freeable", "available", "errors",
     ]
 
     /// - Parameter isSaved: whether the file has a column `shard`, as a saved history does.
@@ -45,6 +45,32 @@ enum HistoryColumn: Hashable {
             return nil
         }
     }
+
+    /// The problem with a heading whose values would be misread; nil if it has none.
+    static func problem(ofHeading heading: String) -> (why: String, instead: String)? {
+        let words: [String] = words(of: heading)
+        let name: String = heading.replacing(/\{[^}]*\}/, with: "")
+        let namesServer: Bool = name.contains(/[A-Za-z0-9]-\d{1,4}(?![\w-])|\d+\.\d+\.\d+\.\d+|\w:\d{4}/)
+        let isSum: Bool = words.contains("sum") || words.contains("total")
+        if ["pod=\"", "instance=\""].contains(where: heading.contains) || (namesServer && !isSum) {
+            return ("it is the series of one server", oneSeries)
+        }
+        if heading.contains("redis_"), heading.contains("_total"), !heading.contains("rate(") {
+            return ("it is a counter", "export its rate()")
+        }
+        let isCount: Bool = words.contains("cmds") || heading.contains("increase(")
+        guard isCount, !heading.lowercased().contains(/(\/|per )(s|sec|second|min|minute|hour|day)$/) else {
+            return nil
+        }
+        return (
+            "it counts the commands of a period that the file does not state",
+            "end the heading with \"per second\", \"per minute\" or \"per hour\""
+        )
+    }
+
+    static let oneSeries: String =
+        "export one series for the whole cluster, the sum of its masters, with a heading such as memory; see rehearse "
+        + "man history"
 
     private static func metric(_ words: Set<String>) -> LoadHistory.Metric? {
         func has(_ any: String...) -> Bool { !words.isDisjoint(with: any) }

@@ -13,6 +13,7 @@ package struct HistoryFile: Sendable {
     /// Rows that begin with # keep the facts that have no column.
     private static let warningPrefix: String = "# warning: "
     private static let localTimeComment: String = "# time zone: unknown"
+    private static let sparseComment: String = "# peaks: unknown"
 
     package private(set) var history: LoadHistory
     package private(set) var warnings: [Diagnostic]
@@ -46,11 +47,14 @@ package struct HistoryFile: Sendable {
         history.isUTC = table.isUTC && !table.comments.contains(Self.localTimeComment)
         history.hours = Self.savedHours(in: table.rows) ?? Self.hours(of: totalRows)
         history.findGaps()
+        history.addOverlap(of: Self.moments(of: totalRows))
+        let sparse: [String] = table.hasPeaks ? [] : [Self.sparseness(of: totalRows)].compactMap(\.self)
+        history.missesPeaks = !sparse.isEmpty || table.comments.contains(Self.sparseComment)
         warnings = table.warnings
         let saved = table.comments.filter { $0.hasPrefix(Self.warningPrefix) }.map {
             PrintableText.line(of: String($0.dropFirst(Self.warningPrefix.count)))
         }
-        for sentence in saved + zeros + doubts(about: totalRows) + history.missingDataWarnings
+        for sentence in saved + zeros + sparse + doubts(about: totalRows) + history.missingDataWarnings
         where !history.warnings.contains(sentence) {
             history.warnings.append(sentence)
             let why = sentence.prefix(1).lowercased() + sentence.dropFirst().dropLast(sentence.hasSuffix(".") ? 1 : 0)
@@ -64,13 +68,28 @@ package struct HistoryFile: Sendable {
         }
     }
 
+    private static func moments(of rows: [HistoryTable.Row]) -> [Int: [(reads: Double, writes: Double)]] {
+        rows.reduce(into: [:]) { moments, row in
+            guard let reads = row.values[.values(.reads)], let writes = row.values[.values(.writes)] else { return }
+            moments[row.day, default: []].append((reads, writes))
+        }
+    }
+
+    /// A sentence; nil if the samples are close enough to show the peaks. Memory changes more slowly than rates do.
+    private static func sparseness(of rows: [HistoryTable.Row]) -> String? {
+        let rates = rows.filter { $0.values[.values(.reads)] ?? $0.values[.values(.writes)] != nil }
+        guard let step = step(of: rates.isEmpty ? rows : rates), step > (rates.isEmpty ? 3600 : coarseStep) else {
+            return nil
+        }
+        guard step < TimeText.secondsPerDay else {
+            return "One sample a day misses the daily peak; if the values are peaks, add \"peak\" to each heading."
+        }
+        return "The samples are \(step / 60) minutes apart, and miss peaks that 5 minutes would show."
+    }
+
     /// The ways in which the cluster's samples may understate its load, as sentences.
     private func doubts(about rows: [HistoryTable.Row]) -> [String] {
         var sentences: [String] = []
-        let rates = rows.filter { $0.values[.values(.reads)] ?? $0.values[.values(.writes)] != nil }
-        if let step = Self.step(of: rates), step > Self.coarseStep, step < TimeText.secondsPerDay {
-            sentences.append("The rates are \(step / 60) minutes apart, and miss peaks that 5 minutes would show.")
-        }
         let last = history.total.last?.date.days ?? .max
         let dropped = Set(rows.filter { $0.day > last && !$0.values.isEmpty }.map(\.day)).sorted()
         if dropped.count > 1, let days = LoadHistory.text(ofDays: dropped) {
@@ -198,7 +217,9 @@ package struct HistoryFile: Sendable {
         rows += history.hours.enumerated().map { [.shard: total, .hour: "\($0)", .hourlyRequests: number($1)] }
         let columns = HistoryColumn.saved.filter { column in rows.contains { $0[column] != nil } }
         let lines = [columns.map(\.heading)] + rows.map { row in columns.map { row[$0] ?? "" } }
-        let comments = (history.isUTC ? [] : [localTimeComment]) + history.warnings.map { warningPrefix + $0 }
+        let comments =
+            (history.isUTC ? [] : [localTimeComment]) + (history.missesPeaks ? [sparseComment] : [])
+            + history.warnings.map { warningPrefix + $0 }
         let quoted = comments.map { ["\"\($0.replacing("\"", with: "\"\""))\""] }
         return (lines + quoted).map { $0.joined(separator: ",") + "\n" }.joined()
     }

@@ -73,6 +73,44 @@ struct HistoryTable {
                 line: row[0].line, time: time, shard: shard.lowercased() == HistoryFile.total ? "" : shard, values: [:])
         }
         for (column, position) in numeric { try read(column, at: position, of: body, numbers) }
+        try refuseRepeatedTimes(in: body)
+    }
+
+    /// Whether each row has the peaks of its period, and not single samples.
+    var hasPeaks: Bool {
+        positions[.shard] != nil
+            || positions.allSatisfy { column, position in
+                let heading: String = headings[position].text.lowercased()
+                return column == .time || column == .values(.maxMemory) || heading.contains("peak")
+                    || heading.contains("max_over_time")
+            }
+    }
+
+    /// Different rows for one time are those of several servers. Exact copies come from exports that overlap.
+    private func refuseRepeatedTimes(in body: [[Cell]]) throws(Diagnostic) {
+        var seen: [String: [Int: [Int]]] = [:]
+        var repeated: [(index: Int, earlier: Int, time: Int)] = []
+        for (index, row) in rows.enumerated() {
+            guard let time = row.time else { continue }
+            let rival: Int? = seen[row.shard]?[time]?.first { other in
+                rows[other].values.keys.contains { row.values[$0] != nil }
+                    && body[other].map(\.text) != body[index].map(\.text)
+            }
+            if let rival { repeated.append((index, rival, time)) }
+            if seen[row.shard]?[time]?.count ?? 0 < positions.count {
+                seen[row.shard, default: [:]][time, default: []].append(index)
+            }
+        }
+        guard let first = repeated.first else { return }
+        // A local clock repeats one hour a year, when daylight saving time ends.
+        let isOneHour: Bool = repeated.allSatisfy {
+            !(3600..<300 * TimeText.secondsPerDay).contains(abs($0.time - first.time))
+        }
+        if !isUTC, isOneHour, 10 * repeated.count < rows.count { return }
+        throw Diagnostic(
+            at: location(cell(.time, of: body[first.index])), "a second row for this time",
+            "it differs from line \(rows[first.earlier].line), so each may be that of one server",
+            instead: HistoryColumn.oneSeries)
     }
 
     private func location(_ cell: Cell) -> InputLocation { .file(path, line: cell.line, column: cell.column) }
@@ -87,7 +125,6 @@ struct HistoryTable {
 
     private mutating func readHeadings() throws(Diagnostic) {
         let isSaved = headings.contains { HistoryColumn(heading: $0.text, isSaved: true) == .shard }
-        let oneSeries = "export one series for the whole cluster, the sum of its masters; see rehearse man history"
         var unused: [Cell] = []
         for (position, heading) in headings.enumerated() where !heading.text.isEmpty {
             guard let column = HistoryColumn(heading: heading.text, isSaved: isSaved) else {
@@ -98,14 +135,25 @@ struct HistoryTable {
             guard positions.updateValue(position, forKey: column) == nil else {
                 throw Diagnostic(
                     at: location(heading), what, "it is the second one for \(column.heading)",
-                    instead: column == .time ? "keep one column, with the date and the time" : oneSeries)
+                    instead: column == .time ? "keep one column, with the date and the time" : HistoryColumn.oneSeries)
             }
-            if ["pod=\"", "instance=\""].contains(where: heading.text.contains) {
-                throw Diagnostic(at: location(heading), what, "it is the series of one server", instead: oneSeries)
+            if column != .time, let (why, instead) = HistoryColumn.problem(ofHeading: heading.text) {
+                throw Diagnostic(at: location(heading), what, why, instead: instead)
             }
-            if heading.text.contains("redis_"), heading.text.contains("_total"), !heading.text.contains("rate(") {
-                throw Diagnostic(at: location(heading), what, "it is a counter", instead: "export its rate()")
+        }
+        for heading in unused {
+            let words = Set(HistoryColumn.words(of: heading.text))
+            let what = "the column \(YAMLNode.shortened(heading.text))"
+            if words == ["pod"], !isSaved {
+                throw Diagnostic(
+                    at: location(heading), what, "each row is that of one server", instead: HistoryColumn.oneSeries)
             }
+            guard positions[.values(.memory)] == nil, words.contains("memory"),
+                !words.isDisjoint(with: ["freeable", "available"])
+            else { continue }
+            throw Diagnostic(
+                at: location(heading), what, "it is the unused memory",
+                instead: "export the used memory, which CloudWatch calls BytesUsedForCache")
         }
         guard let first = unused.first else { return }
         let more = unused.count > 1 ? " and \(unused.count - 1) more" : ""

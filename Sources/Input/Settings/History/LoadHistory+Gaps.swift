@@ -19,7 +19,9 @@ extension LoadHistory {
         }
         // The first and the last day are often partial.
         var sentences: [String] = metrics.compactMap { metric in
-            let days = total.dropFirst().dropLast().filter { $0.figures[metric] == nil }.map(\.date.days)
+            // Only the recent CPU use matters.
+            let known = total.drop { metric == .cpu && $0.figures[metric] == nil }
+            let days = known.dropFirst().dropLast().filter { $0.figures[metric] == nil }.map(\.date.days)
             return days.count > 1 ? Self.text(ofDays: days).map { "The history lacks \(metric.rawValue) \($0)." } : nil
         }
         let start = (total.last?.date.days ?? 0) - 27

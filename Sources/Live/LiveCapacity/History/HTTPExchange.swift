@@ -22,6 +22,7 @@ final class HTTPExchange {
     struct Reply {
         var status: Int
         var location: String?
+        var retryAfter: String?
         var body: [UInt8]
     }
 
@@ -161,10 +162,12 @@ final class HTTPExchange {
         let buffer = evhttp_request_get_input_buffer(message)
         var body = [UInt8](repeating: 0, count: evbuffer_get_length(buffer))
         evbuffer_remove(buffer, &body, body.count)
-        let location = evhttp_find_header(evhttp_request_get_input_headers(message), "Location")
+        func header(_ name: String) -> String? {
+            evhttp_find_header(evhttp_request_get_input_headers(message), name).map { String(cString: $0) }
+        }
         reply = Reply(
-            status: Int(evhttp_request_get_response_code(message)), location: location.map { String(cString: $0) },
-            body: body)
+            status: Int(evhttp_request_get_response_code(message)), location: header("Location"),
+            retryAfter: header("Retry-After"), body: body)
     }
 
     private func outcome() throws(HistoryError) -> Reply? {
@@ -181,7 +184,8 @@ final class HTTPExchange {
                 isTooLarge: true)
         }
         throw HistoryError(
-            "the connection ended without a complete HTTP reply; check the port, and whether it needs https://")
+            "the connection ended without a complete HTTP reply; check the port, and whether it needs https://",
+            isCutOff: true)
     }
 
     private func tlsFailure() -> HistoryError? {

@@ -1,5 +1,6 @@
 package import Dataset
 import FoundationEssentials
+import OperatingSystem
 package import RedisClient
 
 /// A server with Prometheus' HTTP API, such as Prometheus, Thanos, Mimir or VictoriaMetrics.
@@ -51,18 +52,46 @@ package struct HistoryServer: Sendable {
         headers.append(("Authorization", Password("Basic \(pair)")))
     }
 
+    /// Sends the query again if the server is busy, a few times at most.
     package func send(_ query: RangeQuery) throws(HistoryError) -> RangeReply {
+        var retries: Int = 0
+        while true {
+            let reply: HTTPExchange.Reply
+            do { reply = try exchange(query) } catch {
+                guard error.isCutOff, retries < 2 else { throw error }
+                Threads.sleep(for: .seconds(retries))
+                retries += 1
+                continue
+            }
+            let decoded = RangeReply(status: reply.status, body: reply.body, secrets: secrets)
+            let now = Int(Date().timeIntervalSince1970)
+            guard decoded.isWorthRepeating(query),
+                let seconds = RetryPolicy.wait(afterRetries: retries, retryAfter: reply.retryAfter, now: now)
+            else { return decoded }
+            Threads.sleep(for: .seconds(seconds))
+            retries += 1
+        }
+    }
+
+    /// Adds Thanos's resolution, unless the URL has one or the server refuses that parameter.
+    private func exchange(_ query: RangeQuery) throws(HistoryError) -> HTTPExchange.Reply {
         let body =
             "query=\(Self.encoded(query.expression))&start=\(query.start)&end=\(query.end)&step=\(query.step)"
             + "&timeout=\(Self.querySeconds)s"
+        let parameter: String = "max_source_resolution"
+        guard address.query?.contains(parameter) != true else { return try post(body) }
+        let reply: HTTPExchange.Reply = try post("\(body)&\(parameter)=\(query.isRaw ? "0s" : "auto")")
+        let isRefused: Bool = reply.status == 400 && String(decoding: reply.body, as: UTF8.self).contains(parameter)
+        return isRefused ? try post(body) : reply
+    }
+
+    private func post(_ body: String) throws(HistoryError) -> HTTPExchange.Reply {
         var request = HTTPExchange.Request(
             address: address, headers: headers.map { ($0.name, $0.value.secret) }, body: body, limits: limits, tls: tls,
             forward: forward)
         for _ in 0...Self.maxRedirects {
             let reply = try HTTPExchange.send(request)
-            guard [301, 302, 303, 307, 308].contains(reply.status) else {
-                return RangeReply(status: reply.status, body: reply.body, secrets: secrets)
-            }
+            guard [301, 302, 303, 307, 308].contains(reply.status) else { return reply }
             guard let next = reply.location.flatMap(request.address.following) else {
                 throw HistoryError("HTTP \(reply.status) without a valid location; pass the API's own URL")
             }

@@ -26,8 +26,13 @@ struct DailyQueries {
 
     func series(_ query: RangeQuery) throws(HistoryError) -> [RangeReply.Series] { try send(query).series() }
 
-    /// - Parameter expression: takes the duration that one value covers, such as `1d`.
-    mutating func daily(_ expression: (String) -> String) throws(HistoryError) -> [Series] {
+    /// - Parameters:
+    ///   - period: the part of `days` to ask for; nil for all.
+    ///   - expression: takes the duration that one value covers, such as `1d`.
+    mutating func daily(in period: SamplePeriod? = nil, _ expression: (String) -> String) throws(HistoryError)
+        -> [Series]
+    {
+        let (days, isRaw) = (period?.days ?? self.days, period?.isRaw ?? false)
         var found: [Series] = []
         let wholeDay = expression("1d")
         var first = days.lowerBound
@@ -37,7 +42,7 @@ struct DailyQueries {
             let last = min(first + count - 1, days.upperBound, today - 1)
             let query = RangeQuery(
                 expression: wholeDay, start: (first + 1) * Self.secondsPerDay, end: (last + 1) * Self.secondsPerDay,
-                step: Self.secondsPerDay)
+                step: Self.secondsPerDay, isRaw: isRaw)
             do {
                 found += try series(ofDays: query)
                 first = last + 1
@@ -48,8 +53,8 @@ struct DailyQueries {
         }
         let elapsed = end % Self.secondsPerDay
         guard days.contains(today), elapsed > 0 else { return found }
-        return found
-            + (try series(ofDays: RangeQuery(expression: expression("\(elapsed)s"), start: end, end: end, step: 60)))
+        let rest = RangeQuery(expression: expression("\(elapsed)s"), start: end, end: end, step: 60, isRaw: isRaw)
+        return found + (try series(ofDays: rest))
     }
 
     private func series(ofDays query: RangeQuery) throws(HistoryError) -> [Series] {

@@ -28,13 +28,27 @@ struct MetricExpressions {
         "max by (\(label)) (\(names.map { windowed("rate", $0) }.joined(separator: " + ")))"
     }
 
-    /// Commands that are unknown, such as a module's, count as reads.
-    var reads: String {
-        let others = CommandNames.writes.union(CommandNames.others).sorted().joined(separator: "|")
-        return commands(",cmd!~\"(\(others)|flushall|flushdb|migrate|restore-asking|memory)([|].*)?\"")
+    /// Valkey's active time leaves out the polling for I/O threads.
+    var mainThread: String {
+        "\(rate("active_time_main_thread_seconds_total")) > 0 or "
+            + rate("cpu_user_main_thread_seconds_total", "cpu_sys_main_thread_seconds_total")
     }
 
-    var writes: String { commands(",cmd=~\"\(CommandNames.writes.sorted().joined(separator: "|"))\"") }
+    /// Modules name their commands with a prefix and a verb, as in JSON.SET or BF.MADD.
+    private static let moduleWrites: String =
+        "(?i:[a-z_]+[.](m?set|(m|sug)?add(nx)?|(arr)?insert(nx)?|(arr|str)?append|(arr)?(pop|trim)|(sug)?del|delete"
+        + "|(num)?(incr|decr|mult)by|merge|toggle|clear|forget|create|reserve|reset|update))"
+
+    /// Other commands that are unknown count as reads.
+    var reads: String {
+        let others = CommandNames.writes.union(CommandNames.others).sorted().joined(separator: "|")
+        return commands(
+            ",cmd!~\"(\(others)|\(Self.moduleWrites)|flushall|flushdb|migrate|restore-asking|memory)([|].*)?\"")
+    }
+
+    var writes: String {
+        commands(",cmd=~\"\(CommandNames.writes.sorted().joined(separator: "|"))|\(Self.moduleWrites)\"")
+    }
 
     private func commands(_ matcher: String) -> String {
         "max by (\(label)) (sum without (cmd) (\(windowed("rate", "commands_total", matcher))))"

@@ -6,6 +6,8 @@ package struct RangeQuery: Sendable, Equatable {
     package var start: Int
     package var end: Int
     package var step: Int
+    /// Asks Thanos for its raw samples, because downsampled ones flatten the peaks of a rate.
+    package var isRaw: Bool = false
 }
 
 /// Why a history can't be read from a server, and what to do.
@@ -13,8 +15,11 @@ package struct HistoryError: Error, Equatable, CustomStringConvertible {
     package var description: String
     /// The same query may succeed for a shorter time.
     package var isTooLarge: Bool
+    /// The connection broke, so the same query may succeed on another.
+    package var isCutOff: Bool
 
-    package init(_ description: String, isTooLarge: Bool = false) {
+    package init(_ description: String, isTooLarge: Bool = false, isCutOff: Bool = false) {
+        self.isCutOff = isCutOff
         self.description = description
         self.isTooLarge = isTooLarge
     }
@@ -81,12 +86,21 @@ package struct RangeReply: Sendable {
         return data.result ?? []
     }
 
+    private var isTooLarge: Bool {
+        guard [400, 413, 422, 500, 503].contains(status) else { return status == 504 }
+        let start: String = String(decoding: body.prefix(100_000), as: UTF8.self).lowercased()
+        return ["too many", "exceed", "limit", "timed out", "timeout", "not enough memory"].contains(
+            where: start.contains)
+    }
+
+    /// Whether to send the same query again. After a timeout, a query of several days is split instead.
+    package func isWorthRepeating(_ query: RangeQuery) -> Bool {
+        [408, 429, 500, 502, 503, 504].contains(status) && (!isTooLarge || query.start == query.end)
+    }
+
     private func failure(_ message: String?) -> HistoryError {
         let start = String(decoding: body.prefix(100_000), as: UTF8.self).trimmed
         let text = message ?? (start.hasPrefix("<") ? nil : start)
-        let limits = ["too many", "exceed", "limit", "timed out", "timeout", "not enough memory"]
-        let isTooLarge =
-            [400, 413, 422, 500, 503, 504].contains(status) && limits.contains(where: start.lowercased().contains)
         let advice: String
         switch status {
         case 200 where message == nil:

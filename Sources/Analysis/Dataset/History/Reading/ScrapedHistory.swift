@@ -44,9 +44,12 @@ package struct ScrapedHistory {
         history = LoadHistory(source: source, total: cluster.total, shards: cluster.shards { names[$0] })
         guard !history.total.isEmpty else { throw Self.mismatch(cluster.mismatches.last, servers) }
         history.hours = metrics.hours
+        history.missesPeaks = metrics.rateMinutes > 15
+        history.addOverlap(of: metrics.moments)
         history.findGaps()
         history.warnings =
             metrics.warnings + dayWarnings(cluster, today: queries.today) + metricWarnings(metrics)
+        restorePeaks(on: metrics.thinnedDays)
         if grouping.usesInput {
             history.warnings.append(
                 "The metrics don't link replicas to their masters (redis_slave_info), so the input's shards are used.")
@@ -59,6 +62,13 @@ package struct ScrapedHistory {
             "Samples are missing \($0), so a peak there would be missed."
         }
         warnings = history.warnings + [gaps].compactMap(\.self)
+    }
+
+    private mutating func restorePeaks(on thinned: [Int]) {
+        guard let days = LoadHistory.text(ofDays: thinned) else { return }
+        history.total.restorePeaks(on: Set(thinned))
+        for index in history.shards.indices { history.shards[index].days.restorePeaks(on: Set(thinned)) }
+        history.warnings.append("The server has fewer samples \(days), so those days' peak rates are estimates.")
     }
 
     private static func days(
@@ -121,7 +131,7 @@ package struct ScrapedHistory {
             warnings.append(
                 "Without redis_commands_total, a replica's commands count as writes, and its master's others as reads.")
         }
-        if metrics.rateMinutes > 15 {
+        if history.missesPeaks {
             warnings.append(
                 "Scrapes are rare, so rates are means of \(metrics.rateMinutes) minutes, which miss shorter peaks."
             )

@@ -27,6 +27,7 @@ struct ScrapedServers {
             }.filter { !$0.points.isEmpty }
             guard !found.isEmpty else { continue }
             self = try ScrapedServers(selector, found)
+            try refuseSecondCluster(matching: selector, queries)
             return
         }
         throw Self.emptyResult(of: target, queries)

@@ -30,6 +30,9 @@ struct ServerMetrics {
     /// `cluster_size`, the number of shards with slots, as the value of server 0.
     private(set) var clusterSize = ServerDays()
     private(set) var hours: [Double] = []
+    /// The highest reads and writes of any server in each recent hour, by the day since 1970.
+    private(set) var moments: [Int: [(reads: Double, writes: Double)]] = [:]
+    private var periods: [SamplePeriod] = []
     private(set) var warnings: [String] = []
 
     private var queries: DailyQueries
@@ -43,32 +46,52 @@ struct ServerMetrics {
         self.servers = servers
         self.queries = queries
         expressions = MetricExpressions(selector: servers.selector, label: servers.label)
-        expressions.rateWindow = try rateWindow()
+        try readPeriods()
         try readShape()
         try readGauges()
         try readRates()
-        try readHours()
+        do throws(HistoryError) {
+            try readHours()
+            try readMoments()
+        } catch {
+            guard error.isTooLarge else { throw error }
+            warnings.append("The load by hour could not be read: \(error).")
+        }
         do { try readKubeletMetrics(target) } catch {
             warnings.append("CPU throttling or the volumes' usage could not be read: \(error).")
         }
     }
 
+    /// The time over which the latest rates are averaged.
     var rateMinutes: Int { expressions.rateWindow / 60 }
+    /// The days whose rates are averaged over a longer time.
+    var thinnedDays: [Int] { periods.filter { $0.rateWindow > expressions.rateWindow }.flatMap(\.days) }
 
     private func table(_ series: [DailyQueries.Series], by label: String? = nil) -> ServerDays {
         ServerDays(series, dayCount: queries.days.count) { servers.number(of: $0[label ?? servers.label]) }
     }
 
-    /// Five minutes, or two and a half scrape intervals if those are longer.
-    private mutating func rateWindow() throws(HistoryError) -> Int {
-        // The first hour of a history has fewer samples than its interval implies.
-        guard queries.days.count > 2 else { return expressions.rateWindow }
-        let memory = expressions.series("memory_used_bytes")
-        let series = try queries.daily { "max(max_over_time(count_over_time(\(memory)[1h])[\($0):1h]))" }
-        let counts = series.flatMap(\.points).map(\.value).sorted()
-        guard !counts.isEmpty else { return expressions.rateWindow }
-        let interval = 3600 / max(1, counts[counts.count / 2] - 1)
-        return max(expressions.rateWindow, Int((interval * 2.5 / 300).rounded()) * 300)
+    private mutating func readPeriods() throws(HistoryError) {
+        let (memory, days) = (expressions.series("memory_used_bytes"), queries.days)
+        let series = try queries.daily(in: SamplePeriod(days: days)) {
+            "max(max_over_time(count_over_time(\(memory)[1h])[\($0):1h]))"
+        }
+        let counts = series.flatMap(\.points).map { (days.lowerBound + $0.day, $0.value) }
+        periods = SamplePeriod.all(in: days, counts: Dictionary(counts, uniquingKeysWith: max))
+        expressions.rateWindow = periods[periods.count - 1].rateWindow
+    }
+
+    /// Asks for each period with its own rate window.
+    private mutating func byPeriod(_ expression: (MetricExpressions, _ range: String) -> String) throws(HistoryError)
+        -> [DailyQueries.Series]
+    {
+        var found: [DailyQueries.Series] = []
+        for period in periods {
+            var own: MetricExpressions = expressions
+            own.rateWindow = period.rateWindow
+            found += try queries.daily(in: period) { expression(own, $0) }
+        }
+        return found
     }
 
     private mutating func readShape() throws(HistoryError) {
@@ -80,14 +103,15 @@ struct ServerMetrics {
         epochs = table(try queries.daily { expressions.gauge("cluster_my_epoch", "max_over_time", over: $0) })
         let sizes = try queries.daily { "max(max_over_time(\(expressions.series("cluster_size"))[\($0)])) > 0" }
         clusterSize = ServerDays(sizes, dayCount: queries.days.count) { _ in 0 }
-        coverage.master = try fractionOfDay(expressions.onMasters(expressions.scraped))
-        coverage.any = try fractionOfDay(expressions.scraped)
+        coverage.master = try fractionOfDay { $0.onMasters($0.scraped) }
+        coverage.any = try fractionOfDay(\.scraped)
     }
 
     /// The fraction of each day for which a server has a value.
-    private mutating func fractionOfDay(_ values: String) throws(HistoryError) -> ServerDays {
-        let (step, day) = (expressions.meanStep, DailyQueries.secondsPerDay)
-        return table(try queries.daily { "count_over_time((\(values))[\($0):\(step)s]) * \(step) / \(day)" })
+    private mutating func fractionOfDay(_ values: (MetricExpressions) -> String) throws(HistoryError) -> ServerDays {
+        let day: Int = DailyQueries.secondsPerDay
+        return table(
+            try byPeriod { "count_over_time((\(values($0)))[\($1):\($0.meanStep)s]) * \($0.meanStep) / \(day)" })
     }
 
     private mutating func readGauges() throws(HistoryError) {
@@ -106,51 +130,64 @@ struct ServerMetrics {
     }
 
     private mutating func readRates() throws(HistoryError) {
-        reads = try byRole(expressions.reads)
-        writes = try byServer(expressions.onMasters(expressions.writes))
-        if reads.isEmpty, writes.peak.isEmpty {
-            commands = try byRole(expressions.rate("commands_processed_total"))
-        }
-        figures[.streamBytes] = try byServer(expressions.streamBytes)
-        figures[.evictions] = try byServer(expressions.rate("evicted_keys_total"))
+        reads = try byRole(\.reads)
+        writes = try byServer { $0.onMasters($0.writes) }
+        if reads.isEmpty, writes.peak.isEmpty { commands = try byRole { $0.rate("commands_processed_total") } }
+        figures[.streamBytes] = try byServer { $0.streamBytes }
+        figures[.evictions] = try byServer { $0.rate("evicted_keys_total") }
+        figures[.cpu] = try byServer { $0.mainThread }
         // Before Redis 6.2, only the time of all threads is known.
-        for thread in ["_main_thread", ""] where figures[.cpu]?.peak.isEmpty != false {
-            figures[.cpu] = try byServer(
-                expressions.rate("cpu_user\(thread)_seconds_total", "cpu_sys\(thread)_seconds_total"))
-        }
+        guard figures[.cpu]?.peak.isEmpty != false else { return }
+        figures[.cpu] = try byServer { $0.rate("cpu_user_seconds_total", "cpu_sys_seconds_total") }
     }
 
-    private mutating func byServer(_ rate: String, label: String? = nil) throws(HistoryError) -> Figures {
-        let (peakStep, meanStep) = (expressions.peakStep, expressions.meanStep)
-        let peaks = try queries.daily { "max_over_time((\(rate))[\($0):\(peakStep)s])" }
+    private mutating func byServer(label: String? = nil, _ rate: (MetricExpressions) -> String) throws(HistoryError)
+        -> Figures
+    {
+        let peaks = try byPeriod { "max_over_time((\(rate($0)))[\($1):\($0.peakStep)s])" }
         guard !peaks.isEmpty else { return Figures() }
-        let means = try queries.daily { "avg_over_time((\(rate))[\($0):\(meanStep)s])" }
+        let means = try byPeriod { "avg_over_time((\(rate($0)))[\($1):\($0.meanStep)s])" }
         return Figures(peak: table(peaks, by: label), usual: table(means, by: label))
     }
 
-    private mutating func byRole(_ rate: String) throws(HistoryError) -> ByRole {
-        let master = try byServer(expressions.onMasters(rate))
+    private mutating func byRole(_ rate: (MetricExpressions) -> String) throws(HistoryError) -> ByRole {
+        let master = try byServer { $0.onMasters(rate($0)) }
         return master.peak.isEmpty
-            ? ByRole() : ByRole(master: master, replica: try byServer(expressions.onReplicas(rate)))
+            ? ByRole() : ByRole(master: master, replica: try byServer { $0.onReplicas(rate($0)) })
+    }
+
+    /// A value for each hour of the last weeks, as far as the latest period reaches. A request covers one week.
+    private func hourly(_ expression: String) throws(HistoryError) -> [RangeReply.Point] {
+        let (days, day) = (periods[periods.count - 1].days, DailyQueries.secondsPerDay)
+        let end: Int = min(queries.end / 3600 * 3600, (days.upperBound + 1) * day)
+        let start: Int = max(days.lowerBound, days.upperBound - Self.daysForHours) * day
+        guard end - start >= day else { return [] }
+        var points: [RangeReply.Point] = []
+        for week in stride(from: start, to: end, by: 7 * day) {
+            let query = RangeQuery(
+                expression: expression, start: week + 3600, end: min(end, week + 7 * day), step: 3600, isRaw: true)
+            points += try queries.series(query).flatMap(\.points).filter { (0...Double(end)).contains($0.time) }
+        }
+        return points
+    }
+
+    private mutating func readMoments() throws(HistoryError) {
+        guard !reads.isEmpty, !writes.peak.isEmpty else { return }
+        func peaks(_ rate: String) throws(HistoryError) -> [RangeReply.Point] {
+            try hourly("max(max_over_time((\(rate))[1h:\(expressions.peakStep)s]))")
+        }
+        let written = Dictionary(try peaks(expressions.writes).map { ($0.time, $0.value) }, uniquingKeysWith: max)
+        for read in try peaks(expressions.reads) {
+            guard let writes = written[read.time] else { continue }
+            moments[(Int(read.time) - 30) / DailyQueries.secondsPerDay, default: []].append((read.value, writes))
+        }
     }
 
     /// The commands of the mean master in each hour, on the median day. A server that is not scraped lowers neither.
     private mutating func readHours() throws(HistoryError) {
-        let end = min(queries.end / 3600 * 3600, (queries.days.upperBound + 1) * DailyQueries.secondsPerDay)
-        let start =
-            max(queries.days.lowerBound, queries.days.upperBound - Self.daysForHours) * DailyQueries.secondsPerDay
-        guard end - start >= DailyQueries.secondsPerDay else { return }
-        var hourly = expressions
-        hourly.rateWindow = max(3600, hourly.rateWindow)
-        let expression = "avg(\(hourly.onMasters(hourly.rate("commands_processed_total"))))"
-        let points: [RangeReply.Point]
-        do {
-            let query = RangeQuery(expression: expression, start: start + 3600, end: end, step: 3600)
-            points = try queries.series(query).flatMap(\.points).filter { (0...Double(end)).contains($0.time) }
-        } catch {
-            guard error.isTooLarge else { throw error }
-            return warnings.append("The load by hour could not be read: \(error).")
-        }
+        var long = expressions
+        long.rateWindow = max(3600, long.rateWindow)
+        let points = try hourly("avg(\(long.onMasters(long.rate("commands_processed_total"))))")
         // A value covers the hour before its time.
         let byHour = Dictionary(grouping: points) { (Int($0.time) / 3600 + 23) % 24 }
         let medians = (0..<24).compactMap { hour in byHour[hour].map { $0.map(\.value).sorted()[$0.count / 2] } }
@@ -161,10 +198,10 @@ struct ServerMetrics {
         guard let scope = servers.kubeletSelector, let container = target.container else { return }
         let matchers = "{\(scope),pod=~\"\(servers.podPattern)\",container=~\"\(HistoryTarget.pattern([container]))\"}"
         let (throttled, all) = ("container_cpu_cfs_throttled_periods_total", "container_cpu_cfs_periods_total")
-        let window = "[\(expressions.rateWindow)s]"
-        figures[.throttling] = try byServer(
-            "max by (pod) (rate(\(throttled)\(matchers)\(window)) / (rate(\(all)\(matchers)\(window)) > 0))",
-            label: "pod")
+        figures[.throttling] = try byServer(label: "pod") { own in
+            let window = "[\(own.rateWindow)s]"
+            return "max by (pod) (rate(\(throttled)\(matchers)\(window)) / (rate(\(all)\(matchers)\(window)) > 0))"
+        }
         guard !target.claimTemplates.isEmpty else { return }
         let claims = "(?:\(HistoryTarget.pattern(target.claimTemplates)))-(\(servers.podPattern))"
         let used = try queries.daily {
