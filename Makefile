@@ -178,6 +178,13 @@ bench-watch: build
 	@packaging/compile rehearse-bench
 	$(BUILT)/rehearse-bench --watch $(REHEARSE)
 
+## Scores the growth forecast on made-up histories. SERIES=FOLDER adds CSV files whose rows have a day and its peak.
+.PHONY: backtest
+backtest: dependencies
+	REHEARSE_SLOW_TESTS=1 BACKTEST_REPORT="$(CURDIR)/.build/backtest.md" BACKTEST_SERIES="$(SERIES)" \
+		swift test $(test_options_$(CONFIGURATION)) --filter BacktestTests
+	@cat .build/backtest.md
+
 ## Validates the sizing formulas against the local redis-server (five minutes), and the memory formulas against each
 ## server in SERVERS (one minute). SERVERS defaults to the servers that `make servers` has downloaded.
 SERVERS ?= $(wildcard .build/servers/redis-*/bin/redis-server .build/servers/valkey-*/bin/valkey-server)

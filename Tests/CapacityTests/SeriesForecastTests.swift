@@ -23,7 +23,7 @@ struct SeriesForecastTests {
     @Test func aTrendIsFoundBehindAWeeklyCycle() throws {
         let forecast = SeriesForecast(try series { 1000 + 5 * $0 })
         #expect((4...5.5).contains(try #require(forecast.slope)) && (1420...1460).contains(forecast.peak))
-        #expect(forecast.steps.isEmpty && forecast.outlier == nil)
+        #expect(forecast.steps.isEmpty && forecast.singlePeaks.isEmpty)
     }
 
     @Test func noiseAndDeclineAreNoGrowth() throws {
@@ -41,19 +41,19 @@ struct SeriesForecastTests {
     }
 
     @Test func twoStepsAreNoTrendButRegularOnesAre() throws {
-        let two = SeriesForecast(try series(days: 30, noise: 0, weekend: 1) { $0 < 9 ? 1000 : $0 < 19 ? 1200 : 1400 })
-        #expect(two.slope == 0 && two.steps.map(\.change) == [200, 200])
+        let two = SeriesForecast(try series(noise: 0, weekend: 1) { $0 < 29 ? 1000 : $0 < 59 ? 1200 : 1400 })
+        #expect(two.slope == 0 && two.steps.map(\.change) == [200, 200] && two.readings.map(\.basis) == [.moreSteps])
         let batches = SeriesForecast(try series(noise: 0.002, weekend: 1) { 1000 + 210 * ($0 / 21).rounded(.down) })
-        #expect(batches.stepsRecur && (9...11).contains(batches.slope ?? 0))
+        #expect(batches.steps.isEmpty && (9...11).contains(batches.slope ?? 0))
         let purged = SeriesForecast(try series(noise: 0, weekend: 1) { 1000 + 10 * Double((Int($0) + 15) % 30) })
         #expect(try #require(purged.slope) < 0.5)
     }
 
     @Test func aClearChangeOfPaceSetsTheGrowth() throws {
         let plateau = SeriesForecast(try series(noise: 0.02) { 1000 + 20 * min($0, 55) })
-        #expect(plateau.hasNewPace && (plateau.slope ?? 20) < 2)
+        #expect(plateau.paceDays != nil && (plateau.slope ?? 20) < 2)
         let launch = SeriesForecast(try series(noise: 0.002) { 1000 + 20 * max(0, $0 - 55) })
-        #expect(launch.hasNewPace && (16...21).contains(launch.slope ?? 0))
+        #expect(launch.paceDays != nil && (16...21).contains(launch.slope ?? 0))
     }
 
     @Test func aShortHistoryHasAPeakButNoGrowth() throws {
@@ -61,20 +61,61 @@ struct SeriesForecastTests {
         #expect(forecast.slope == nil && forecast.peak(afterDays: 365) == forecast.peak && forecast.peak > 1260)
     }
 
-    @Test func onlyASingleEventIsAnOutlier() throws {
-        let recent = try #require(SeriesForecast(try series { $0 == 77 ? 3000 : 1000 }).outlier)
-        #expect(recent.dates == [CivilDate(days: 20_077)] && recent.setsPeak)
+    @Test func aSinglePeakIsNamedAndARecurringOneCounts() throws {
+        let recent = try #require(SeriesForecast(try series { $0 == 77 ? 3000 : 1000 }).singlePeaks.first)
+        #expect(recent.dates.lowerBound == CivilDate(days: 20_077) && recent.setsPeak)
         let old = SeriesForecast(try series { $0 == 7 ? 3000 : 1000 })
-        #expect(old.outlier?.setsPeak == false && old.peak < 1020)
-        #expect(SeriesForecast(try series { Int($0) % 28 == 14 ? 3000 : 1000 }).outlier == nil)
+        #expect(old.singlePeaks.first?.setsPeak == false && old.peak < 1020 && old.highestPeak(afterDays: 365) > 2900)
+        let quarterly = SeriesForecast(try series(days: 260) { Int($0) % 91 == 14 ? 3000 : 1000 })
+        #expect(quarterly.singlePeaks.isEmpty && quarterly.peak > 2900)
     }
 
-    @Test func aFailedCheckWidensTheSideThatItMissed() throws {
-        #expect(try #require(ForecastCheck(try series { 1000 + 5 * $0 })).agrees)
-        let check = try #require(ForecastCheck(try series { 1000 + 20 * max(0, $0 - 60) }))
-        var range = ForecastRange()
-        range.include(check)
-        let (usual, widened) = (ForecastRange().factors(afterDays: 30), range.factors(afterDays: 30))
-        #expect(!check.agrees && abs(widened.upperBound - check.ratio) < 1e-6 && widened.lowerBound == usual.lowerBound)
+    @Test(arguments: [2.0, 9, 20, 45])
+    func aCleanupDoesNotEndTheGrowth(daysAgo: Double) throws {
+        let forecast = SeriesForecast(try series(weekend: 1) { 1000 + 3 * $0 - ($0 < 90 - daysAgo ? 0 : 60) })
+        #expect((2.6...3.4).contains(try #require(forecast.slope)))
     }
+
+    @Test(arguments: [14, 30])
+    func aPurgeIsNoGrowthOnAnyDay(period: Int) throws {
+        for offset in 0..<period {
+            let purged = try series(weekend: 1) { 1000 + 500 * Double((Int($0) + offset) % period) / Double(period) }
+            #expect(SeriesForecast(purged).peak(afterDays: 365) < 1.1 * purged.highest.peak, "\(offset)")
+        }
+    }
+
+    @Test func growthCompoundsIfItHasDoneSo() throws {
+        let truth = Demand.Amount(1000, growth: .compound(perMonth: 0.1))
+        let forecast = SeriesForecast(try series(days: 300, truth.after(days:)))
+        #expect(abs(forecast.peak(afterDays: 365) / truth.after(days: 664) - 1) < 0.05)
+    }
+
+    @Test func aStraightLineHasANarrowerRange() throws {
+        let widths: [Double] = try [0.002, 0.15].map { noise in
+            let range = SeriesForecast(try series(noise: noise) { 1000 + 5 * $0 }).range(afterDays: 180)
+            return range.upperBound / range.lowerBound
+        }
+        #expect(widths[0] < 1.25 && widths[1] > 1.6)
+    }
+
+    @Test func aCheckFindsASurprise() throws {
+        #expect(try #require(ForecastCheck(try series { 1000 + 5 * $0 })).agrees)
+        #expect(try !#require(ForecastCheck(try series { 1000 + 20 * max(0, $0 - 60) })).agrees)
+    }
+
+    @Test(arguments: [1, 2, 4, 9, 28, 60])
+    func zerosAndGapsGiveFiniteRanges(days: Int) throws {
+        let shapes: [(Double) -> Double] = [{ _ in 0 }, { max(0, $0 - 20) }, { max(0, 20 - $0) }, { $0 == 3 ? 9 : 0 }]
+        for shape in shapes {
+            let whole: DailySeries = try series(days: days, shape)
+            for part in [whole, whole.filter { $0.day % 20 < 3 }].compactMap(\.self) {
+                #expect(SeriesForecast(part).range(afterDays: 18_000).upperBound.isFinite)
+            }
+        }
+    }
+}
+
+extension SeriesForecast {
+    /// The increase per day.
+    fileprivate var slope: Double? { growth.map { $0.after(days: 1) - peak } }
 }

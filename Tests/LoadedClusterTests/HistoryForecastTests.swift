@@ -83,7 +83,7 @@ struct HistoryForecastTests {
         let limit = try maxMemory(in: result)
         let (months, range) = (try #require(limit.months), try #require(limit.range))
         #expect(abs(months - 111 / 30.44) < 0.15 && result.outcome == .doesNotFit)
-        #expect(range.earliestMonths < 0.5 * months && (range.latestMonths ?? 0) > 1.5 * months)
+        #expect((0.7..<0.95).contains(range.earliestMonths / months) && (range.latestMonths ?? 0) > 1.05 * months)
         #expect(try #require(result.order?.months) <= range.earliestMonths && result.verdict.contains(range.text))
     }
 
@@ -94,7 +94,9 @@ struct HistoryForecastTests {
 
     @Test func aShortHistoryLeavesTheFutureUnknownUnlessAGrowthIsStated() throws {
         let files = try cluster(days: 15) { _, day in Self.figures(100 + day) }
-        #expect(try answer(files).verdict.hasPrefix("UNKNOWN whether it fits: the growth is unknown"))
+        let result = try answer(files)
+        #expect(result.outcome == .unknown && result.verdict.contains("memory +27 % a month"), "\(result.verdict)")
+        #expect(result.verdict.contains("rough date") && result.verdict.contains("January 2025"))
         #expect(try !answer(files, months: 0).verdict.contains("growth"))
         #expect(try answer(files, "demand.reads.growth=1%/month").verdict.hasPrefix("UNKNOWN"))
         #expect(try answer(files, "demand.growth=10%/month").outcome == .doesNotFit)
@@ -139,13 +141,67 @@ struct HistoryForecastTests {
         #expect(result.history?.sentences.contains { $0.contains("at maxmemory since 2024-11-10") } == true)
     }
 
+    @Test func anOldPeakThatWouldNoLongerFitDoesNotPass() throws {
+        let files = try cluster { _, day in
+            Self.figures((80 + day / 10) * ((20..<23).contains(day) ? 2 : 1), requests: 100)
+        }
+        let option = "demand.ignoreDays=2024-10-24..2024-10-26"
+        let result = try answer(files)
+        #expect(result.outcome == .unknown && result.verdict.contains(option), "\(result.verdict)")
+        #expect(try answer(files, "data=2x").outcome == .doesNotFit)
+        #expect(try !answer(files, option).verdict.contains("2024-10-2"))
+    }
+
+    @Test func aSmallerClusterMustHoldEveryRecordedPeak() throws {
+        let files = try cluster { shard, day in Self.figures(day == 9 && shard == 1 ? 180 : 40, requests: 100) }
+        func memory(_ model: CapacityModel) throws -> Double {
+            let outlook = try #require(CapacityPlan(model, seed: 1, runCount: 2, isBrief: true).history)
+            return model.uses(outlook.amountsForShrinking(within: 12))[1].memory.used / Self.mebibyte
+        }
+        #expect(try memory(capacity(files)) > 178)
+        #expect(try memory(capacity(files, "demand.ignoreDays=2024-10-13")) < 50)
+    }
+
+    @Test func peaksAtDifferentHoursDoNotShareTheThread() throws {
+        let uses: [ServerUse] = try [1, 0.1].map { overlap in
+            let model = try capacity(
+                cluster(days: 7) { _, _ in
+                    [
+                        .keys: .init(peak: 1000), .reads: .init(peak: 2e4), .writes: .init(peak: 1e4),
+                        .overlap: .init(peak: overlap),
+                    ]
+                })
+            return model.uses(model.demand)[0]
+        }
+        #expect(uses[1].thread < 0.8 * uses[0].thread && uses[1].writes == uses[0].writes)
+    }
+
+    @Test func aThreadThatMaySpinGetsNoOrder() throws {
+        let files = try cluster(days: 7, directives: "io-threads 4") { _, _ in
+            Self.figures(100, requests: 100).merging([.cpu: .init(peak: 1.3)]) { $1 }
+        }
+        let result = try answer(files, months: 0)
+        #expect(result.outcome == .unknown && result.verdict.contains("I/O threads"))
+    }
+
+    @Test(arguments: [
+        ("{today: 2025-01-02}", "2025-01-02"), ("{today: 2024-12-01}", "2030-01-01"), (nil, "2030-01-01"),
+    ])
+    func aStatedDateKeepsOnlyItsOwnHistoryFromAgeing(demand: String?, date: String) throws {
+        let files = try cluster(demand: demand) { _, day in Self.figures(100 + day / 2) }
+        var input = ModelInput([files.path])
+        input.today = CivilDate("2030-01-01")
+        let loaded = try withExtendedLifetime(files) { try ModelReader.read(input) }
+        #expect(loaded.withDataset.demand?.asOf == CivilDate(date))
+    }
+
     @Test func anOutlierIsNamedAndCanBeLeftOut() throws {
         let files = try cluster { _, day in Self.figures(100, requests: day == 80 ? 8000 : 2000) }
         let option = "demand.ignoreDays=\(CivilDate(days: 20_080))"
         let result = try answer(files)
-        #expect(result.demand.peak == 8 && result.verdict.contains(option) && result.verdict.contains("is widened"))
+        #expect(result.demand.peak == 8 && result.verdict.contains(option))
         let without = try answer(files, option)
-        #expect(without.demand.peak == 2 && !without.verdict.contains("is widened"))
+        #expect(without.demand.peak == 2 && !without.verdict.contains("single peak"))
     }
 
     @Test func aBusyThreadContradictsTheModel() throws {

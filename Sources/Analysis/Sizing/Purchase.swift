@@ -66,6 +66,7 @@ package enum Purchase {
         }
         guard isDecided, plan.history?.isReliable != false else { return .nothingNeeded(smaller: nil) }
         check.aim = .shrink
+        if let history = plan.history { check.amounts = history.amountsForShrinking(within: check.months) }
         return .nothingNeeded(smaller: SizeSearch(check).options.first)
     }
 

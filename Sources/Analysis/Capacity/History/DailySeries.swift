@@ -11,7 +11,7 @@ package struct DailySeries: Sendable {
         package var date: CivilDate { CivilDate(days: day) }
     }
 
-    /// The days from which today's peak is taken.
+    /// The days that count as recent.
     package static let peakDays: Int = 28
 
     /// Ascending, and never empty.
@@ -31,6 +31,12 @@ package struct DailySeries: Sendable {
 
     package var firstDay: Int { points[0].day }
     package var lastDay: Int { points[points.count - 1].day }
+    /// The days of the calendar that it covers.
+    package var span: Int { lastDay - firstDay + 1 }
+
+    func mapPeaks(_ peak: (Point) -> Double) -> DailySeries {
+        DailySeries(points.map { Point(day: $0.day, peak: peak($0), usual: nil) }) ?? self
+    }
 
     package func filter(_ isIncluded: (Point) -> Bool) -> DailySeries? { DailySeries(points.filter(isIncluded)) }
 
@@ -64,9 +70,22 @@ package struct DailySeries: Sendable {
         let peaks = Dictionary(points.map { ($0.day, $0.peak) }) { first, _ in first }
         return points.compactMap { point in peaks[point.day - 7].map { (point.day, point.peak - $0) } }
     }
+
+    /// The standard deviation of a day's peak, without the trend, the weekly cycle and rare jumps.
+    var noise: Double {
+        let weekly: [Double] = weeklyChanges.map(\.change)
+        // Each difference combines the noise of four days, or of two. Their median is 0.675 standard deviations.
+        guard weekly.count < 7 else { return (weekly.differences.map(abs).median ?? 0) / 1.35 }
+        let daily: [Double] = points.map(\.peak).differences
+        let usual: Double = daily.median ?? 0
+        return (daily.map { abs($0 - usual) }.median ?? 0) / 0.95
+    }
 }
 
 extension [Double] {
+    /// The change from each element to the next.
+    var differences: [Double] { zip(dropFirst(), self).map { $0 - $1 } }
+
     /// Nil if the array is empty.
     var median: Double? {
         let sorted = sorted()

@@ -1,3 +1,4 @@
+import Glibc
 package import SystemModel
 
 /// The forecasts of all metrics of a history, without the days that the user has left out.
@@ -21,6 +22,7 @@ package struct HistoryForecast: Sendable {
 
     /// A server with this fraction of its `maxmemory` counts as full.
     package static let fullFraction: Double = 0.97
+    private static let growing: Set<Metric> = [.memory, .keys, .reads, .writes, .streamBytes, .connections]
 
     /// Nil without a history, or if it has no figure.
     package init?(_ demand: Demand) {
@@ -38,13 +40,21 @@ package struct HistoryForecast: Sendable {
         lastDate = CivilDate(days: last)
         dayCount = dates.count
         fullDays = Set(allDays.filter(Self.isFull).map(\.date.days))
-        for metric in Metric.allCases { forecasts[metric] = total(metric).map(SeriesForecast.init) }
+        for metric in Metric.allCases {
+            guard let series = total(metric) else { continue }
+            forecasts[metric] = Self.growing.contains(metric) ? .cached(series) : SeriesForecast(levelOf: series)
+        }
+        if demand.observed.gaps.contains(.replies), showsFullThread { forecasts[.cpu] = nil }
         followFastestShard()
         for metric in [Metric.keys, .memory] { lookPastMaxMemory(metric) }
         // A metric that ends before the others has gone on growing.
         forecasts = forecasts.mapValues { own in
             var current = own
-            current.peak = own.peak(afterDays: Double(last - own.series.lastDay))
+            let days = Double(last - own.series.lastDay)
+            current.expected = own.expected.advanced(byDays: days)
+            for index in own.readings.indices {
+                current.readings[index].amount = own.readings[index].amount.advanced(byDays: days)
+            }
             return current
         }
     }
@@ -56,7 +66,10 @@ package struct HistoryForecast: Sendable {
     package var writeMetric: Metric { forecasts[.writes] == nil ? .streamBytes : .writes }
 
     /// Whether the history is too short to show the growth of anything.
-    package var isShort: Bool { forecasts.values.allSatisfy { SeriesForecast($0.series).slope == nil } }
+    package var isShort: Bool { forecasts.values.allSatisfy { !SeriesForecast.showsGrowth($0.series) } }
+
+    /// The busiest main thread uses its whole core at the daily peaks, with work or by spinning.
+    package var showsFullThread: Bool { forecasts[.cpu]?.series.recent.recurringPeak ?? 0 > 0.95 }
 
     private func total(_ metric: Metric) -> DailySeries? {
         if let stated = DailySeries(metric, in: history.total) { return stated }
@@ -80,8 +93,22 @@ package struct HistoryForecast: Sendable {
         return all.map { series in series.filter { $0.day > newest } ?? series.last(days: 1) }
     }
 
-    /// Each shard's peak of the last 28 days, in the order of `history.shards`.
-    package func shardPeaks(_ metric: Metric) -> [Double]? { shardSeries(metric)?.map(\.recent.highest.peak) }
+    /// Each shard's peak, in the order of `history.shards`.
+    package func shardPeaks(_ metric: Metric) -> [Double]? {
+        guard let shards = shardSeries(metric) else { return nil }
+        let recent: [Double] = shards.map { $0.last(days: PeakTrend.month).highest.peak }
+        // An older peak that recurs may be that of one shard.
+        guard let total = forecasts[metric], total.peak > 1.03 * recent.reduce(0, +) else { return recent }
+        return shards.map { SeriesForecast.cached($0).peak }
+    }
+
+    /// The multiple of `peak` that covers every recorded day, of the cluster and of its fullest shard.
+    func recordedFactor(_ metric: Metric) -> Double {
+        guard let highest = forecasts[metric]?.series.highest.peak, let peak = peak(metric), peak > 0 else { return 1 }
+        guard let ever = shardSeries(metric)?.map(\.highest.peak).max(), let now = shardPeaks(metric)?.max(), now > 0
+        else { return max(1, highest / peak) }
+        return max(1, highest / peak, ever / now)
+    }
 
     /// The amount that gives each shard its own peak, although the shards may have peaked on different days.
     package func peak(_ metric: Metric) -> Double? {
@@ -89,20 +116,34 @@ package struct HistoryForecast: Sendable {
         guard metric.isAdditive, let shards = shardSeries(metric) else { return forecast.peak }
         // The peaks of the day of a resharding count the moved data twice.
         guard shards.allSatisfy({ $0.firstDay < $0.lastDay }) else { return forecast.peak }
-        return max(forecast.peak, shards.reduce(0) { $0 + $1.recent.highest.peak })
+        return max(forecast.peak, shardPeaks(metric)?.reduce(0, +) ?? 0)
     }
 
     /// The fullest shard reaches the limits of a server, so its growth counts if it is clearly above the cluster's.
     private mutating func followFastestShard() {
-        guard let total = forecasts[.memory], let slope = total.slope, let shards = shardSeries(.memory),
-            shards.allSatisfy({ $0.firstDay == total.series.firstDay })
+        guard var total = forecasts[.memory], let own = shardSeries(.memory)?.map({ SeriesForecast.cached($0) }),
+            let today = own.map(\.peak).max(), today > 0,
+            let fastest = own.max(by: { $0.peak(afterDays: 365) < $1.peak(afterDays: 365) })
         else { return }
-        let own = shards.map(SeriesForecast.init)
-        guard let today = own.map(\.peak).max(), today > 0, let later = own.map({ $0.peak(afterDays: 365) }).max(),
-            later / today * total.peak > 1.05 * (total.peak + slope * 365)
-        else { return }
-        forecasts[.memory]?.slope = (later / today - 1) * total.peak / 365
-        followsOneShard = true
+        let scale: Double = total.peak / today
+        let later: Double = scale * fastest.peak(afterDays: 365)
+        if total.monthlyGrowth != nil, later > 1.05 * total.peak(afterDays: 365) {
+            if case .compound = fastest.expected.growth {
+                total.expected.growth = .compound(perMonth: pow(later / total.peak, 1 / 12) - 1)
+            } else {
+                total.expected.growth = .linear(perMonth: (later - total.peak) / 12)
+            }
+            total.readings.removeAll { !$0.isOfPeak && $0.peak(afterDays: 365) < later }
+            followsOneShard = true
+        }
+        // Among many shards, the noise of one would always look like growth.
+        for var reading in own.flatMap(\.readings) where reading.basis != .hiddenByNoise {
+            reading.amount = reading.amount.rescaled(to: scale * reading.amount.value)
+            if reading.peak(afterDays: 365) > 1.15 * total.highestPeak(afterDays: 365) {
+                total.readings.append(reading)
+            }
+        }
+        forecasts[.memory] = total
     }
 
     // MARK: At maxmemory
@@ -115,24 +156,25 @@ package struct HistoryForecast: Sendable {
 
     /// Days at `maxmemory` show the limit, and not the data that the applications want to store.
     private mutating func lookPastMaxMemory(_ metric: Metric) {
-        guard var forecast = forecasts[metric], !fullDays.isEmpty else { return }
+        guard var forecast = forecasts[metric], let lastFull = fullDays.max() else { return }
         let series = forecast.series
         let free = series.filter { !fullDays.contains($0.day) }
-        let earlier = free.map(SeriesForecast.init)
-        if let earlier, let slope = earlier.slope {
-            forecast.slope = max(slope, followsOneShard ? forecast.slope ?? 0 : 0)
-            forecast.peak = max(forecast.peak, earlier.peak(afterDays: Double(series.lastDay - earlier.series.lastDay)))
+        let earlier = free.map { SeriesForecast.cached($0) }
+        if let earlier, earlier.monthlyGrowth != nil {
+            let continued = earlier.expected.advanced(byDays: Double(series.lastDay - earlier.series.lastDay))
+            forecast.expected.value = max(forecast.peak, continued.value)
+            if continued.after(months: 12) > forecast.expected.after(months: 12) || forecast.monthlyGrowth == nil {
+                forecast.expected.growth = continued.growth
+            }
         }
-        if let lastFull = fullDays.max(), lastFull > series.lastDay - 7 {
+        if lastFull > series.lastDay - 7 {
             var growth = FullGrowth.earlierDays
-            if earlier?.slope == nil {
-                // Constant writes say nothing about the size of the data.
-                let ofWrites = forecasts[writeMetric]?.monthlyGrowth.flatMap { $0 > 0 ? $0 : nil }
-                // The other shards may still grow while one is full.
-                let ownSlope = forecast.slope.flatMap { $0 > 0 ? $0 : nil }
-                forecast.slope =
-                    ofWrites.map { max(ownSlope ?? 0, $0 * forecast.peak / SeriesForecast.daysPerMonth) } ?? ownSlope
-                growth = ofWrites == nil ? .unknown : .writes
+            if earlier?.monthlyGrowth == nil {
+                // Constant writes say nothing about the size of the data. Other shards may grow while one is full.
+                let ofWrites: Double = forecasts[writeMetric]?.monthlyGrowth ?? 0
+                let fraction: Double = max(ofWrites, forecast.monthlyGrowth ?? 0)
+                forecast.expected.growth = fraction > 0 ? .linear(perMonth: fraction * forecast.peak) : .none
+                growth = ofWrites > 0 ? .writes : .unknown
             }
             let lastFree = free?.filter { $0.day < lastFull }?.lastDay
             full = (CivilDate(days: fullDays.filter { $0 > lastFree ?? .min }.min() ?? lastFull), growth)

@@ -11,6 +11,33 @@ package struct HistoryOutlook: Sendable {
         package let latest: Double?
     }
 
+    /// The first limit that another reading of the history reaches sooner than the expected forecast does.
+    package struct Doubt: Sendable {
+        package let limit: LimitUse
+        package let months: Double
+        /// The amount's key in demand.yaml.
+        package let key: String
+        package let metric: LoadHistory.Metric
+        package let reading: GrowthReading
+        /// The reading's growth of that amount, at the normal load.
+        package let monthlyIncrease: Double
+    }
+
+    /// An amount of the workload, and the series behind it.
+    private struct Source {
+        let key: String
+        let path: WritableKeyPath<Demand, Demand.Amount>
+        let metric: LoadHistory.Metric
+        let forecast: SeriesForecast
+        /// The part of the series that does not grow with the amount.
+        let fixed: Double
+
+        /// The amount at one value of the series, as a multiple of that at another.
+        func factor(_ value: Double, over base: Double) -> Double {
+            base > fixed ? max(0, value - fixed) / (base - fixed) : 1
+        }
+    }
+
     package enum End: Sendable { case low, high }
 
     package let forecast: HistoryForecast
@@ -20,8 +47,10 @@ package struct HistoryOutlook: Sendable {
     package let thread: ThreadCheck?
     /// By the name of the limit, for those that the expected forecast reaches in the future.
     package private(set) var dates: [LimitUse.Name: Dates] = [:]
-    private var ranges: [LoadHistory.Metric: ForecastRange] = [:]
+    package private(set) var doubt: Doubt?
     private let demand: Demand
+    package let bytesPerKey: Double
+    private let bytesPerWrite: Double
 
     /// Nil if the workload has no history.
     init?(_ model: CapacityModel, limits: [LimitForecast]) {
@@ -29,20 +58,25 @@ package struct HistoryOutlook: Sendable {
         self.use = use
         self.forecast = forecast
         demand = model.demand
+        bytesPerWrite = max(1, model.bytes.stream)
+        bytesPerKey = max(1, model.costs.keyspace(of: 1e6, in: 16_384).total / 1e6)
         thread = ThreadCheck(model, forecast)
         for metric in [forecast.dataMetric, .reads, forecast.writeMetric] {
             guard let check = forecast.check(metric) else { continue }
             checks.append((metric, check))
-            ranges[metric, default: ForecastRange()].include(check)
         }
         let groups = CapacityModel.LimitGroup.allCases.map { ($0, model.limits(model.demand, $0).map(\.name)) }
         for limit in limits where !use.values.isEmpty {
             let name = limit.limit.name
             let group = groups.first { $0.1.contains(name) }?.0
             let requests = (model.demand.reads.value + model.demand.writes.value) * limit.factor
-            dates[name] = dates(of: limit) { amounts in
+            func isExceeded(by amounts: Demand) -> Bool {
                 guard let group else { return amounts.reads.value + amounts.writes.value > requests }
                 return model.limits(amounts, group).contains { $0.name == name && $0.ratio > 1 }
+            }
+            dates[name] = dates(of: limit, isExceeded: isExceeded)
+            if limit.limit.kind != .eviction, let sooner = doubt(about: limit, isExceeded: isExceeded) {
+                doubt = sooner
             }
         }
     }
@@ -56,27 +90,111 @@ package struct HistoryOutlook: Sendable {
         return keys
     }
 
-    /// The growth is known, and no check disagrees. Only such a history may call for a smaller cluster.
+    /// The growth and the peaks are known, and no check disagrees. Only such a history may call for a smaller cluster.
     package var isReliable: Bool {
-        unknownGrowths.isEmpty && checks.allSatisfy(\.check.agrees) && thread?.agrees != false
+        unknownGrowths.isEmpty && !forecast.history.missesPeaks && checks.allSatisfy(\.check.agrees)
+            && thread?.agrees != false
     }
 
     /// The days from the end of the history to the date of the workload.
     package var age: Int { max(0, (demand.asOf ?? forecast.lastDate).days - forecast.lastDate.days) }
 
-    /// The workload at one end of its range. Amounts that are not from the history have no range.
-    package func amounts(after months: Double, at end: End) -> Demand {
-        var later = demand.after(months: months)
+    private var sources: [Source] {
         let amounts: [(key: String, path: WritableKeyPath<Demand, Demand.Amount>, metric: LoadHistory.Metric)] = [
             ("keys", \.keys, forecast.dataMetric), ("reads", \.reads, .reads),
             ("writes", \.writes, forecast.writeMetric), ("connections", \.connections, .connections),
         ]
-        let days = Double(age) + months * SeriesForecast.daysPerMonth
-        for (key, path, metric) in amounts where use.values.contains(key) || use.growths.contains(key) {
-            let factors = ranges[metric, default: ForecastRange()].factors(afterDays: days)
-            later[keyPath: path].value *= end == .low ? factors.lowerBound : factors.upperBound
+        return amounts.compactMap { key, path, metric in
+            guard var own = forecast[metric] else { return nil }
+            // A stated growth decides between the paces, but says nothing about a peak.
+            if use.typed.contains("\(key).growth") { own.readings.removeAll { !$0.isOfPeak } }
+            // A typed amount may already allow for a peak.
+            if use.typed.contains(key) {
+                own.readings.removeAll {
+                    $0.isOfPeak && amount($0.amount.value, of: metric) < 1.1 * demand[keyPath: path].value
+                }
+            }
+            return Source(
+                key: key, path: path, metric: metric, forecast: own, fixed: metric == .memory ? use.fixedMemory : 0)
+        }
+    }
+
+    /// The keys, reads, writes or connections behind a value of a series.
+    private func amount(_ value: Double, of metric: LoadHistory.Metric) -> Double {
+        switch metric {
+        case .memory: (value - use.fixedMemory) / bytesPerKey
+        case .streamBytes: value / bytesPerWrite
+        default: value
+        }
+    }
+
+    private func days(after months: Double) -> Double { Double(age) + months * SeriesForecast.daysPerMonth }
+
+    /// The workload if each series has another value than the expected one.
+    private func amounts(after months: Double, value: (Source, _ days: Double) -> Double) -> Demand {
+        var later: Demand = demand.after(months: months)
+        let days: Double = days(after: months)
+        for source in sources where use.values.contains(source.key) || use.growths.contains(source.key) {
+            later[keyPath: source.path].value *= source.factor(
+                value(source, days), over: source.forecast.peak(afterDays: days))
         }
         return later
+    }
+
+    /// The workload at one end of its range. Amounts that are not from the history have no range.
+    package func amounts(after months: Double, at end: End) -> Demand {
+        amounts(after: months) { source, days in
+            let range: ClosedRange<Double> = source.forecast.range(afterDays: days)
+            return end == .low ? range.lowerBound : range.upperBound
+        }
+    }
+
+    /// The workload that a smaller cluster must hold: the high end of the range, and every recorded peak.
+    package func amountsForShrinking(within months: Double) -> Demand {
+        var most: Demand = demand.largest(within: months)
+        let high: Demand = amounts(after: months, at: .high)
+        for source in sources {
+            let metrics: [LoadHistory.Metric] = source.key == "writes" ? [.writes, .streamBytes] : [source.metric]
+            let recorded: Double = metrics.reduce(0) { highest, metric in
+                max(highest, amount((forecast.peak(metric) ?? 0) * forecast.recordedFactor(metric), of: metric))
+            }
+            most[keyPath: source.path].value = max(
+                most[keyPath: source.path].value, high[keyPath: source.path].value, recorded)
+        }
+        return most
+    }
+
+    /// Nil unless the highest readings reach this limit before the expected forecast, and before any other limit.
+    private func doubt(about limit: LimitForecast, isExceeded: (Demand) -> Bool) -> Doubt? {
+        let end: Double = min(limit.months ?? .infinity, doubt?.months ?? 120)
+        let doubtful: [Source] = sources.filter { !$0.forecast.readings.isEmpty }
+        guard end > 0, !doubtful.isEmpty,
+            let shifted = Bisection.first(
+                in: 1...end + 1, within: 1.002,
+                where: { month in
+                    isExceeded(amounts(after: month - 1) { $0.forecast.highestPeak(afterDays: $1) })
+                }), shifted < end + 1
+        else { return nil }
+        let days: Double = days(after: shifted - 1)
+        // The cause is an amount without whose reading the limit holds, and of those the one that differs most.
+        func weight(_ source: Source) -> (Int, Double) {
+            let without: Demand = amounts(after: shifted - 1) { other, days in
+                other.key == source.key
+                    ? other.forecast.peak(afterDays: days) : other.forecast.highestPeak(afterDays: days)
+            }
+            let own: SeriesForecast = source.forecast
+            return (
+                isExceeded(without) ? 0 : 1,
+                source.factor(own.highestPeak(afterDays: days), over: own.peak(afterDays: days))
+            )
+        }
+        guard let cause = doubtful.max(by: { weight($0) < weight($1) }),
+            let reading = cause.forecast.readings.max(by: { $0.peak(afterDays: days) < $1.peak(afterDays: days) })
+        else { return nil }
+        let growth: Double = cause.factor(reading.amount.after(months: 1), over: reading.amount.value) - 1
+        return Doubt(
+            limit: limit.limit, months: shifted - 1, key: cause.key, metric: cause.metric, reading: reading,
+            monthlyIncrease: growth * demand.atNormalLoad[keyPath: cause.path].value)
     }
 
     private func dates(of limit: LimitForecast, isExceeded: (Demand) -> Bool) -> Dates? {

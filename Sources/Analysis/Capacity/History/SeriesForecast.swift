@@ -1,101 +1,143 @@
+import Glibc
 package import SystemModel
 
-/// The forecast of one metric: the peak of the last 28 days, plus the median change from week to week.
+/// The forecast of one metric: its recurring peak, which grows with the trend of each month's busy days.
+///
+/// The thresholds here and in its parts were chosen with `make backtest`.
 package struct SeriesForecast: Sendable {
-    /// Up to three days whose peaks are far above those of all other days.
-    package struct Outlier: Sendable {
-        package let dates: [CivilDate]
-        /// The highest of them, as a multiple of the highest other day.
-        package let factor: Double
-        /// It is within the last 28 days, so the forecast begins at it.
-        package let setsPeak: Bool
-    }
-
     package static let daysPerMonth: Double = 30.436_875
-    /// A shorter history does not show its growth.
+    /// A shorter history gives only a rough pace, as one of `readings`.
     package static let fewestDays: Int = 28
-    /// Older days say little about today's growth.
-    private static let growthDays: Int = 182
+    /// Thirteen months, so that the last one can be compared with the same month a year before.
+    package static let mostDays: Int = 397
 
     package let series: DailySeries
-    package internal(set) var peak: Double
-    /// The increase per day, at least 0; nil if it is unknown.
-    package internal(set) var slope: Double?
-    /// The oldest first.
-    package let steps: [LevelStep]
-    /// The steps come back so often that they count as growth, as those of a regular import or purge do.
-    package let stepsRecur: Bool
-    /// The last weeks clearly differ from the earlier ones, so that they alone set the growth.
-    package private(set) var hasNewPace: Bool = false
+    /// The peak on the last day. Its growth is never negative, and is `.none` if it is unknown.
+    package internal(set) var expected: Demand.Amount
+    package internal(set) var readings: [GrowthReading] = []
+    /// The steps that don't count as growth.
+    package private(set) var steps: [LevelStep] = []
+    /// The highest first.
+    package private(set) var singlePeaks: [SinglePeak] = []
+    /// The days from which the growth is taken, if the earlier ones had another pace.
+    package private(set) var paceDays: Int?
+    /// As fractions of the level: the noise of a day, the scatter of the months, and the error of a day's growth.
+    private var spread: (noise: Double, scatter: Double, pace: Double) = (0, 0, 0)
+    /// The fraction by which the peak exceeds the next one, or that of the last month.
+    private var gap: Double = 0
+
+    /// The recent peak of a metric whose growth is not needed.
+    init(levelOf series: DailySeries) {
+        self.series = series
+        expected = Demand.Amount(series.recent.highest.peak)
+    }
 
     package init(_ series: DailySeries) {
-        self.series = series
-        peak = series.recent.highest.peak
-        let window = series.last(days: Self.growthDays)
-        let span = window.lastDay - window.firstDay + 1
-        steps = LevelStep.all(in: window)
-        let stepDays = steps.map(\.date.days)
-        stepsRecur = steps.count >= 3 && stepDays[steps.count - 1] - stepDays[0] >= 14
-        // A few days may be missing.
-        guard span >= Self.fewestDays, window.weeklyChanges.count >= Self.fewestDays / 2 else { return }
-        let changes = window.weeklyChanges.filter { day, _ in !stepDays.contains { ($0..<$0 + 7).contains(day) } }
-        var weekly = Self.rises(window, between: stepDays) ? max(0, changes.map(\.change).median ?? 0) : 0
-        let latest = changes.filter { $0.day > window.lastDay - 21 }.map(\.change).sorted()
-        if latest.count >= 14, !stepsRecur {
-            let risesNow = Self.rises(window.recent, between: stepDays)
-            // Three quarters of the last three weeks must agree on a faster pace.
-            let (low, high) = (latest[latest.count / 4], latest[latest.count * 3 / 4])
-            hasNewPace = Self.hasLevelledOff(window, from: weekly) || (risesNow && low > max(2 * weekly, high / 2))
-            if hasNewPace { weekly = risesNow ? max(0, latest.median ?? 0) : 0 }
+        self.init(levelOf: series)
+        let window: DailySeries = series.last(days: Self.mostDays)
+        let found = LevelSteps(in: window)
+        let usual: DailySeries = found.withoutExcursions(window)
+        steps = found.single
+        guard window.points.count >= 4, var choice = TrendChoice(usual.levelled(steps), steps: found) else { return }
+        choice.considerHighestDays(of: usual.levelled(steps))
+        var rivals: [(basis: GrowthReading.Basis, trend: PeakTrend)] = choice.rivals
+        let isKnown: Bool = Self.showsGrowth(window)
+        var grows: Bool = choice.trend.clearlyRises
+        if !isKnown {
+            rivals = grows ? [(.pace(days: window.span), choice.trend)] : []
+            grows = false
+        } else if grows, let purge = possiblePurge(in: window, slope: choice.trend.slope) {
+            rivals = [(.noPurge(purge.date), choice.trend)]
+            steps.removeAll { $0.change < 0 }
+            grows = false
+        } else if grows, !choice.isConfirmed(by: usual) {
+            rivals.append((.pace(days: choice.trend.days.count), choice.trend))
+            grows = false
         }
-        let ofSteps = stepsRecur ? steps.reduce(0) { $0 + $1.change } / Double(span) : 0
-        slope = max(0, weekly / 7 + ofSteps)
+        let trend: PeakTrend = choice.trend
+        readPeaks(window.levelled(steps), trend: grows ? trend : nil)
+        if isKnown { expected.growth = grows ? growth(of: trend) : .linear(perMonth: 0) }
+        if trend.days.count < usual.span { paceDays = trend.days.count }
+        if steps.count(where: { $0.change > 0 }) > 1, let raw = PeakTrend(usual) { rivals.append((.moreSteps, raw)) }
+        readings = rivals.map { GrowthReading(basis: $0, amount: Demand.Amount(peak, growth: growth(of: $1))) }
+        readings += singlePeaks.filter { !$0.setsPeak }.map(recurrence)
+        let level: Double = max(trend.level, peak / 10)
+        if level > 0 { spread = (window.last(days: 91).noise / level, trend.scatter / level, trend.error / level) }
     }
+
+    /// A few days may be missing.
+    static func showsGrowth(_ series: DailySeries) -> Bool {
+        series.span >= fewestDays && series.points.count >= fewestDays * 3 / 4
+    }
+
+    /// A single drop that undid the longest run of growth may be a purge whose cycle the history is too short for.
+    private func possiblePurge(in window: DailySeries, slope: Double) -> LevelStep? {
+        steps.last { step in
+            let run: Int = max(step.date.days - window.firstDay, window.lastDay - step.date.days)
+            return step.factor < 0.9 && -step.change > 0.6 * slope * Double(run) && run < 200
+        }
+    }
+
+    private mutating func readPeaks(_ levelled: DailySeries, trend: PeakTrend?) {
+        let atTodaysSize: DailySeries = levelled.mapPeaks { [series] point in
+            guard let trend else { return point.peak }
+            return point.peak + trend.level(on: series.lastDay) - trend.level(on: point.day)
+        }
+        let peaks = RecordedPeaks(atTodaysSize, recorded: series)
+        // A misjudged step must not invent a peak. The record has grown for at most a quarter of a year.
+        expected.value = max(peak, min(peaks.peak, series.highest.peak + 91 * (trend?.slope ?? 0)))
+        singlePeaks = peaks.single
+        guard peak > 0, let second = atTodaysSize.points.map(\.peak).filter({ $0 <= peak }).sorted().dropLast().last
+        else { return }
+        gap = 1 - max(0, min(second, atTodaysSize.last(days: PeakTrend.month).highest.peak)) / peak
+    }
+
+    private func growth(of trend: PeakTrend) -> Demand.Growth {
+        guard trend.slope > 0, trend.level > 0 else { return .linear(perMonth: 0) }
+        let perMonth: Double = trend.slope * Self.daysPerMonth
+        if trend.isCompound { return .compound(perMonth: expm1(perMonth / trend.level)) }
+        // A peak from before a drop is no multiple of today's level.
+        let hasDropped: Bool = steps.contains { $0.change < 0 && $0.date.days > series.recent.firstDay }
+        return .linear(perMonth: hasDropped ? perMonth : perMonth * peak / trend.level)
+    }
+
+    /// A peak that a whole year has only once is not expected long before its anniversary.
+    private func recurrence(of single: SinglePeak) -> GrowthReading {
+        let anniversary: Int = single.dates.lowerBound.days + 365 - series.lastDay
+        return GrowthReading(
+            basis: .peak(single.dates), amount: expected.rescaled(to: peak * single.factor),
+            start: series.span >= 365 ? Double(anniversary - 14) : 0)
+    }
+
+    package var peak: Double { expected.value }
 
     /// The expected peak within this many days after the last one.
-    package func peak(afterDays days: Double) -> Double { peak + (slope ?? 0) * days }
+    package func peak(afterDays days: Double) -> Double { expected.after(days: days) }
 
-    /// The increase per month, as a fraction of `peak`.
-    package var monthlyGrowth: Double? { slope.map { peak > 0 ? $0 * Self.daysPerMonth / peak : 0 } }
+    /// The peak with its growth; nil if that is unknown.
+    package var growth: Demand.Amount? { expected.growth == .none ? nil : expected }
+    package var monthlyGrowth: Double? { growth?.monthlyGrowth }
 
-    /// Whether later days are higher than earlier ones more often than chance explains. Without this test, the noise of
-    /// a flat series would add up to a large growth within a year. It is the seasonal Mann-Kendall test, which compares
-    /// equal days of the week between the same steps, at a level of 5 %.
-    private static func rises(_ series: DailySeries, between steps: [Int]) -> Bool {
-        let groups = Dictionary(grouping: series.points) { point in [point.day % 7, steps.count { $0 <= point.day }] }
-        var score = 0
-        var variance = 0
-        for points in groups.values {
-            variance += points.count * (points.count - 1) * (2 * points.count + 5)
-            for later in points.indices {
-                for earlier in 0..<later where points[later].peak != points[earlier].peak {
-                    score += points[later].peak > points[earlier].peak ? 1 : -1
-                }
-            }
-        }
-        return Double(score) > 1.645 * (Double(variance) / 18).squareRoot()
+    /// The peak by the highest reading. A limit below it does not pass.
+    package func highestPeak(afterDays days: Double) -> Double {
+        readings.reduce(peak(afterDays: days)) { max($0, $1.peak(afterDays: days)) }
     }
 
-    /// Whether each day of the last week has moved by less than half of what this pace gives in three weeks.
-    private static func hasLevelledOff(_ series: DailySeries, from weekly: Double) -> Bool {
-        let moves = series.last(days: 7).points.compactMap { point in
-            series.points.last { $0.day == point.day - 21 }.map { abs(point.peak - $0.peak) }
-        }
-        return moves.count >= 5 && moves.allSatisfy { $0 < 1.5 * weekly }
-    }
-
-    /// Nil if no peak is 1.5 times as high as all others.
-    package var outlier: Outlier? {
-        let sorted = series.points.sorted { ($0.peak, $0.day) > ($1.peak, $1.day) }
-        // In less than two weeks, a weekly peak would be the only one.
-        guard sorted.count >= 14,
-            let count = (1...3).last(where: { sorted[$0].peak > 0 && sorted[$0 - 1].peak > 1.5 * sorted[$0].peak })
-        else { return nil }
-        let days = sorted.prefix(count).map(\.day).sorted()
-        // Peaks that keep coming back, such as those of a weekly or monthly job, belong to the workload.
-        guard count < 3 || days[count - 1] - days[0] < 7 else { return nil }
-        return Outlier(
-            dates: days.map(CivilDate.init(days:)), factor: sorted[0].peak / sorted[count].peak,
-            setsPeak: days[count - 1] >= series.recent.firstDay)
+    /// The range that is meant to contain the real peak nine times in ten. It includes every reading.
+    package func range(afterDays days: Double) -> ClosedRange<Double> {
+        let middle: Double = peak(afterDays: days)
+        guard middle > 0 else { return 0...0 }
+        let months: Double = max(0, days) / Self.daysPerMonth
+        // The months wander as a random walk does, and even a straight line may change its pace.
+        let parts: [Double] = [
+            (0.01 + 2 * spread.noise + gap) * min(1, months).squareRoot(),
+            (2 * spread.noise + 2.5 * spread.scatter) * months.squareRoot(),
+            1.5 * spread.pace * days * peak / middle, 0.2 * (1 - peak / middle),
+        ]
+        let factor: Double = 1 + parts.reduce(0, hypot)
+        let lowest: Double = readings.reduce(middle) { min($0, $1.amount.after(days: days)) }
+        let withoutSingle: Double = singlePeaks.first(where: \.setsPeak)?.factor ?? 1
+        let highest: Double = max(middle * factor, highestPeak(afterDays: days) * factor.squareRoot())
+        return min(lowest, middle / factor) / withoutSingle...highest
     }
 }

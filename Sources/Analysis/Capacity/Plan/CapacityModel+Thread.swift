@@ -73,7 +73,8 @@ extension CapacityModel {
 
     func loadSetup(of master: ServerUse, among uses: [ServerUse], connections: Double, rewriting: Int) -> LoadSetup {
         let loads = ([master] + uses.filter { $0.server != master.server }).map { use in
-            LoadSetup.Server(reads: use.server.isMaster ? use.reads : 0, writes: use.writes)
+            let moment = busiestMoment(of: use.server, reads: use.reads, writes: use.writes)
+            return LoadSetup.Server(reads: use.server.isMaster ? moment.reads : 0, writes: moment.writes)
         }
         var storage = StorageSettings(model)
         if demand.server.fsyncTime > 0 { storage.measuredSync = demand.server.fsyncTime * 1e9 }

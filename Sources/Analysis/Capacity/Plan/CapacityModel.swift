@@ -192,13 +192,16 @@ package struct CapacityModel: Sendable {
         } else {
             network.replicationIn = stream
         }
+        let moment = busiestMoment(of: server, reads: reads, writes: writes)
         return ServerUse(
             server: server, keys: keys, wantedKeys: keysWithoutEviction, lastingKeys: unevictableKeys, reads: reads,
             writes: writes,
             memory: memory,
             steady: stacks[0].resident, largest: largest, files: files,
-            mainThread: threadUse(server, reads: reads, writes: writes, connections: amounts.connections.value)
-                .raised(to: kind.observed, requests: reads + writes),
+            mainThread: threadUse(
+                server, reads: moment.reads, writes: moment.writes, connections: amounts.connections.value
+            )
+            .raised(to: kind.observed, requests: reads + writes),
             network: network, forkPause: memory.heap / 1_073_741_824 * demand.server.forkPerGibibyte,
             backlogSeconds: stream > 0 ? Double(model.conf.replicationBacklogBytes) / stream : .infinity,
             observed: kind.observed)

@@ -8,9 +8,9 @@ extension HistoryWorkload {
     /// and the growth of their number.
     mutating func readData() {
         let counted = forecast.peak(.keys)
-        let countGrowth = forecast[.keys]?.monthlyGrowth
+        let countGrowth = forecast[.keys]?.growth
         if let memory = forecast.peak(.memory), counted != 0, let (keys, bytes) = data(in: memory, counted: counted) {
-            let growth = forecast[.memory]?.monthlyGrowth.map { $0 * memory / bytes }
+            let growth = forecast[.memory]?.growth?.rescaled(to: memory).growthOfPart(bytes)
             setSize(bytes / keys)
             // A full server has slightly more keys than fit, so that the model evicts as the real one does.
             let wanted = forecast.full == nil ? keys : keys * 1.002
@@ -19,7 +19,7 @@ extension HistoryWorkload {
         } else if let counted {
             set("keys", \.keys, counted, growth: countGrowth)
         } else if forecast[.memory] != nil {
-            set("keys", \.keys, 0, growth: forecast[.memory]?.slope.map { _ in 0 })
+            set("keys", \.keys, 0, growth: forecast[.memory]?.growth)
         } else {
             return
         }

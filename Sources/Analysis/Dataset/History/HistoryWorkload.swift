@@ -22,7 +22,11 @@ struct HistoryWorkload {
     init?(_ stated: Demand, of model: SystemModel, directives: SizingDirectives, today: CivilDate?) {
         var base = stated
         base.history?.addMaxMemory(directives.maxMemory, shards: model.shape.masters)
-        guard let forecast = HistoryForecast(base) else { return nil }
+        guard var forecast = HistoryForecast(base) else { return nil }
+        if forecast.threadMaySpin(on: model, directives: directives) {
+            base.distrustRecordedCPU()
+            forecast = HistoryForecast(base) ?? forecast
+        }
         self.forecast = forecast
         self.model = model
         self.directives = directives
@@ -69,14 +73,15 @@ struct HistoryWorkload {
     ///
     /// - Parameters:
     ///   - value: the amount at the end of the history.
-    ///   - growth: per month, as a fraction of `value`; nil if it is unknown.
+    ///   - growth: any amount with the same relative growth; nil if that is unknown.
     mutating func set(
-        _ key: String, _ path: WritableKeyPath<Demand, Demand.Amount>, _ value: Double, growth: Double?,
+        _ key: String, _ path: WritableKeyPath<Demand, Demand.Amount>, _ value: Double, growth: Demand.Amount?,
         source: String? = nil
     ) {
         var amount = base[keyPath: path]
         // An amount that the history has given must not grow twice.
-        let factor = 1 + (growth ?? 0) * age
+        let current: Demand.Amount? = growth?.rescaled(to: 1).advanced(byDays: age * SeriesForecast.daysPerMonth)
+        let factor: Double = current?.value ?? 1
         if isTyped(key) {
             use.typed.insert(key)
         } else {
@@ -85,8 +90,8 @@ struct HistoryWorkload {
         }
         if isGrowthTyped(key, amount.growth) {
             use.typed.insert("\(key).growth")
-        } else if let growth {
-            amount.growth = .linear(perMonth: amount.value * growth / factor)
+        } else if let current {
+            amount.growth = current.rescaled(to: amount.value).growth
             use.growths.insert(key)
         }
         if use.values.contains(key) {
@@ -102,12 +107,12 @@ struct HistoryWorkload {
     private struct Rate {
         var peak: Double
         var usual: Double?
-        var growth: Double?
+        var growth: Demand.Amount?
     }
 
     private func rate(_ metric: Metric, dividedBy unit: Double = 1) -> Rate? {
         guard let own = forecast[metric], let peak = forecast.peak(metric) else { return nil }
-        return Rate(peak: peak / unit, usual: own.series.recent.usual.map { $0 / unit }, growth: own.monthlyGrowth)
+        return Rate(peak: peak / unit, usual: own.series.recent.usual.map { $0 / unit }, growth: own.growth)
     }
 
     /// Reads and writes share one `peak`, so their normal rates are chosen such that both reach their own peak.
@@ -117,7 +122,9 @@ struct HistoryWorkload {
         if let stream = rate(.streamBytes), let own = writes, own.peak > 0, stream.peak > 0 {
             setServer("bytesPerWrite", \.bytesPerWrite, stream.peak / own.peak)
             // The stream decides whether a full resync finishes.
-            writes?.growth = [own.growth, stream.growth].compactMap(\.self).max()
+            writes?.growth = [own.growth, stream.growth].compactMap(\.self).max {
+                $0.rescaled(to: 1).after(months: 12) < $1.rescaled(to: 1).after(months: 12)
+            }
         } else if writes == nil, let stream = forecast.peak(.streamBytes) {
             // The size of a write may follow from the data, which must not change the stream.
             let bytes = max(1, CommandBytes(demand).stream)
@@ -139,6 +146,7 @@ struct HistoryWorkload {
         func normal(_ rate: Rate) -> Double { isPeakTyped ? rate.usual ?? rate.peak : rate.peak / factor }
         if let reads { set("reads", \.reads, normal(reads), growth: reads.growth) }
         if let writes { set("writes", \.writes, normal(writes), growth: writes.growth) }
+        if use.typed.isDisjoint(with: ["reads", "writes", "peak"]) { use.overlap = forecast.overlap }
         if let connections = rate(.connections) {
             set("connections", \.connections, connections.peak, growth: connections.growth)
         }

@@ -42,7 +42,7 @@ extension Demand {
     package var historyClause: String? {
         guard let use = historyUse, let forecast = HistoryForecast(self) else { return nil }
         let typed = use.typed.sorted().map { "demand.\($0)" }
-        return "the workload is the history's peak of the 28 days up to \(forecast.lastDate)"
+        return "the workload is the history's recent or recurring peak up to \(forecast.lastDate)"
             + (typed.isEmpty ? "" : ", but typed values win for \(typed.joined(separator: ", "))")
             + (forecast.isShort ? ", and the history is too short to show its growth" : "")
     }

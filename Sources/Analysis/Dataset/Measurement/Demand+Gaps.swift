@@ -25,7 +25,8 @@ extension Demand.Gap {
         case .keys: "neither the history nor the other input shows the data"
         case .valueSizes: "the history counts the keys, but no input shows their memory"
         case .requests: "neither the history nor the other input shows the requests per second"
-        case .replies, .shards: clause
+        case .replies: "a main thread uses a whole core, which may be real load or the polling for I/O threads"
+        case .shards: clause
         }
     }
 

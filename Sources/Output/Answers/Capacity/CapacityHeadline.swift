@@ -35,7 +35,9 @@ struct CapacityHeadline {
 
     private var history: HistoryText? { HistoryText(plan) }
     /// Why the verdict for the planning period is unknown, apart from the workers' sizes.
-    private var missingWorkload: String? { demand.missingMeasurements ?? (months > 0 ? history?.missingGrowth : nil) }
+    private var missingWorkload: String? {
+        demand.missingMeasurements ?? (months > 0 ? history?.missingGrowth(within: months) : nil)
+    }
 
     var text: String { ([answer] + caveats).joined(separator: " ") }
 
@@ -49,7 +51,7 @@ struct CapacityHeadline {
     /// The sentences of `text` that qualify the answer.
     var caveats: [String] {
         let sentences: [String] = [latencyText, rangeText, assumptionsText, replacedText].filter { !$0.isEmpty }
-        return sentences.map { String($0.dropFirst()) } + (history?.caveats ?? [])
+        return sentences.map { String($0.dropFirst()) } + (history?.caveats(within: months) ?? [])
     }
 
     private var replacedText: String {

@@ -41,7 +41,7 @@ extension HistoryText {
         guard forecast.dataMetric == .memory else {
             return series(.keys, recorded, span: span, ofData: true, value: \.keys.value)
         }
-        let perKey = plan.model.costs.keyspace(of: 1e6, in: 16_384).total / 1e6
+        let perKey: Double = outlook.bytesPerKey
         return series(.memory, recorded, span: span, ofData: true) { outlook.use.fixedMemory + $0.keys.value * perKey }
     }
 

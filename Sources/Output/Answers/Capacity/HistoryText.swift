@@ -1,5 +1,6 @@
 import Capacity
 import Results
+import Settings
 import SystemModel
 import Wording
 
@@ -31,14 +32,16 @@ struct HistoryText {
     /// The sentences that the headline does not have.
     var sentences: [String] {
         let all: [String?] =
-            [peaks, growth, lacking, full] + steps + outliers(settingPeak: false) + [ignored, quietHours]
+            [peaks, growth, lacking, full] + steps + [overlap, ignored, fixedDate, quietHours]
         return all.compactMap(\.self) + forecast.history.warnings
     }
 
     /// The sentences that qualify the verdict.
-    var caveats: [String] {
-        let all: [String?] = [typed, disagreement, age, endedEarly, otherMaxMemory, throttling, volume]
-        return all.compactMap(\.self) + outliers(settingPeak: true)
+    func caveats(within months: Double) -> [String] {
+        let all: [String?] = [
+            emergency(after: months), typed, disagreement, sparse, age, endedEarly, otherMaxMemory, throttling, volume,
+        ]
+        return all.compactMap(\.self) + singlePeaks
     }
 
     /// Why the future is unknown; nil if the growth is known or stated.
@@ -58,8 +61,11 @@ struct HistoryText {
 
     private var peaks: String {
         let start = "The history has \(Phrase.count(forecast.dayCount, "day")), from \(forecast.firstDate) to "
-        let peaks = mainForecasts.map { metric, own in
-            "\(metric.text(own.series.recent.highest.peak)) on \(own.series.recent.highest.date)"
+        let peaks = mainForecasts.map { metric, own -> String in
+            let recent: DailySeries.Point = own.series.recent.highest
+            let recurring: String =
+                own.peak > 1.1 * recent.peak ? " (sized for \(metric.text(own.peak)), from earlier peaks)" : ""
+            return "\(metric.text(recent.peak)) on \(recent.date)\(recurring)"
         }
         let period = forecast.dayCount > DailySeries.peakDays ? "The peaks of the last 28 days" : "Its peaks"
         return "\(start)\(forecast.lastDate)." + (peaks.isEmpty ? "" : " \(period): \(Phrase.list(peaks)).")
@@ -71,6 +77,7 @@ struct HistoryText {
             guard let own = forecast[metric] else { return nil }
             guard !outlook.use.typed.contains("\(key).growth") else { return "\(metric.noun) as stated" }
             guard let growth = own.monthlyGrowth else { return "\(metric.noun) unknown, unless stated" }
+            if case .compound = own.expected.growth { return "\(metric.noun) +\(Phrase.use(growth)) (compound)" }
             return growth > 0 ? "\(metric.noun) +\(Phrase.use(growth))" : "\(metric.noun) none"
         }
         guard !parts.isEmpty else { return nil }
@@ -101,11 +108,10 @@ struct HistoryText {
 
     private var steps: [String] {
         mainForecasts.flatMap { metric, own -> [String] in
-            guard !own.stepsRecur else {
-                return ["The \(metric.noun) changed in \(own.steps.count) steps. So many steps count as a trend."]
+            let pace: String? = own.paceDays.map {
+                "The trend of the \(metric.noun) has changed, so the growth is that of the last \($0) days."
             }
-            let pace = "The trend of the \(metric.noun) has changed, so the growth is that of the last three weeks."
-            return own.steps.map { step in
+            return own.steps.filter { abs($0.factor - 1) > 0.04 }.suffix(3).map { step in
                 let isInPeak = step.factor < 1 && step.date.days > own.series.recent.firstDay
                 let days = own.series.lastDay - step.date.days + 1
                 let effect =
@@ -114,31 +120,38 @@ struct HistoryText {
                     : "A step does not count as growth."
                 return "Around \(step.date), the \(metric.noun) stepped \(step.factor > 1 ? "up" : "down") by "
                     + "\(Phrase.use(abs(step.factor - 1))). \(effect)"
-            } + (own.hasNewPace ? [pace] : [])
+            } + [pace].compactMap(\.self)
         }
     }
 
     /// One sentence for each event, which often shows in several metrics.
-    private func outliers(settingPeak: Bool) -> [String] {
-        var named: [CivilDate] = []
+    private var singlePeaks: [String] {
+        var named: [ClosedRange<CivilDate>] = []
         return mainForecasts.compactMap { metric, own in
-            guard let outlier = own.outlier, outlier.setsPeak == settingPeak, !outlier.dates.allSatisfy(named.contains)
+            guard let single = own.singlePeaks.first, !named.contains(where: single.dates.overlaps),
+                let day = own.series.filter({ single.dates.contains($0.date) })?.highest
             else { return nil }
-            named += outlier.dates
-            let finding =
-                "On \(Phrase.list(outlier.dates.map(\.description))), the \(metric.noun) peaked at "
-                + "\(Phrase.factor(outlier.factor)) times any other day."
-            guard settingPeak else {
-                return "\(finding) That is more than 28 days ago, so the sizes don't allow for it."
-            }
-            let days = (demand.ignoredDays + named).map(\.description).joined(separator: ",")
-            return "\(finding) If that won't recur, leave it out with --set demand.ignoreDays=\(days)."
+            named += mainForecasts.flatMap(\.forecast.singlePeaks).map(\.dates).filter(single.dates.overlaps)
+            let effect: String = single.setsPeak ? "The forecast starts from it" : "The expected forecast leaves it out"
+            return "On \(day.date), a single peak reached \(metric.text(day.peak)), \(Phrase.factor(single.factor)) "
+                + "times the usual one. \(effect). If it won't recur, add \(ignoring(named))."
         }
+    }
+
+    private var overlap: String? {
+        guard outlook.use.overlap < 1 else { return nil }
+        return "Reads and writes peak at different times, so the main thread is sized for the busier of the two."
+    }
+
+    private var fixedDate: String? { demand.statedToday.map { "The current date is set to \($0) (demand.today)." } }
+
+    private var sparse: String? {
+        forecast.history.missesPeaks ? "The history's samples are far apart, so the real peaks may be higher." : nil
     }
 
     private var ignored: String? {
         guard !demand.ignoredDays.isEmpty else { return nil }
-        return "Left out by demand.ignoreDays: \(Phrase.list(demand.ignoredDays.map(\.description)))."
+        return "Left out by demand.ignoreDays: \(Phrase.list(ignoredPeriods()))."
     }
 
     private var quietHours: String? {
@@ -158,18 +171,13 @@ struct HistoryText {
             let peak = metric.flatMap { metric in forecast[metric].map { metric.text($0.series.recent.highest.peak) } }
             return "demand.\(key)" + (peak.map { " (the history's peak is \($0))" } ?? "")
         }
-        let growing = mainMetrics.filter { all.contains("\($0.key).growth") && forecast[$0.metric]?.slope != nil }
+        let growing = mainMetrics.filter { all.contains("\($0.key).growth") && forecast[$0.metric]?.growth != nil }
         let parts = values + (growing.isEmpty ? [] : ["the growth of \(Phrase.list(growing.map(\.key)))"])
         return parts.isEmpty ? nil : "Typed values win over the history: \(parts.joined(separator: "; "))."
     }
 
     private var disagreement: String? {
         var sentences: [String] = []
-        if let (metric, check) = worstCheck, !check.agrees {
-            sentences.append(
-                "The forecast's range is widened: the older part of the history would have forecast "
-                    + "\(metric.text(check.forecast)), but the peak was \(metric.text(check.observed)).")
-        }
         if let thread = outlook.thread, !thread.agrees {
             sentences.append(
                 "The throughput's range is widened to a factor of \(Phrase.factor(thread.factor)): the main thread's "
@@ -235,7 +243,9 @@ struct HistoryText {
         let text =
             "The history up to \(check.date) would have forecast \(metric.text(check.forecast)) for the next "
             + "\(Phrase.count(check.days, "day")); the peak was \(metric.text(check.observed)). "
-        return .init(kind: .forecast, agrees: check.agrees, text: text + conclusion(check.agrees))
+        let outcome: String =
+            check.agrees ? "That is within the range." : "That is outside the range, so no smaller cluster is advised."
+        return .init(kind: .forecast, agrees: check.agrees, text: text + outcome)
     }
 
     private var threadCheck: HistorySummary.Check {
@@ -254,7 +264,7 @@ struct HistoryText {
 }
 
 extension LoadHistory.Metric {
-    fileprivate var noun: String { self == .streamBytes ? "replication stream" : rawValue }
+    var noun: String { self == .streamBytes ? "replication stream" : rawValue }
 
     /// A value of one of the metrics behind the keys, the reads and the writes.
     fileprivate func text(_ value: Double) -> String {

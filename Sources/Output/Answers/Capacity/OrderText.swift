@@ -103,6 +103,7 @@ struct OrderText {
     // MARK: The summary
 
     private var noOrder: String {
+        if let step = HistoryText(plan)?.nextStep(within: period) { return step }
         guard isDecided else { return "No known limit calls for an order, but the input is incomplete." }
         guard case .noSizes(let left) = purchase else {
             return demand.grows ? "Nothing to buy for the next \(Phrase.months(period))." : "Nothing to buy."

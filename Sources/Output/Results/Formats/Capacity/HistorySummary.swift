@@ -72,7 +72,7 @@ package struct HistorySummary: Codable, Sendable {
         /// `forecast` compares the forecast from the older days with the later ones; `thread` compares the modelled CPU
         /// use of the busiest main thread with the observed one.
         package var kind: Kind
-        /// False if the difference has widened a range; nil if the history does not allow this check.
+        /// False if the observation is outside the range; nil if the history does not allow this check.
         package var agrees: Bool?
         /// The result as a sentence.
         package var text: String
