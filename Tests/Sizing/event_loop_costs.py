@@ -11,6 +11,7 @@ import contextlib
 import functools
 import os
 import random
+import re
 import signal
 import socket
 import statistics
@@ -21,7 +22,7 @@ import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from servers import Server, server_name
+from servers import Server, encode, server_name
 
 # The connections that send in one turn, the commands on each, and the size of the value.
 PATTERNS = {
@@ -122,6 +123,28 @@ def measure_costs(server: Server) -> dict[str, float]:
     return figures
 
 
+def measure_cold_commands(server: Server) -> dict[str, float]:
+    """The time inside HGETALL after each gap, as a multiple of its time in a pipeline."""
+    server.call("HSET", "h", *range(10_000, 10_060))
+
+    def seconds(gap_us: int, batch: int) -> float:
+        def send() -> None:
+            end = time.monotonic() + 0.2
+            while time.monotonic() < end:
+                resume = time.monotonic() + random.expovariate(1e6 / gap_us)
+                while time.monotonic() < resume:
+                    pass
+                server.connection.socket.sendall(encode("HGETALL", "h") * batch)
+                server.connection.replies.read(batch * (len("*60\r\n") + 60 * len("$5\r\n10000\r\n")))
+
+        server.call("CONFIG", "RESETSTAT")
+        send()
+        return float(re.findall(r"hgetall:.*usec_per_call=([\d.]+)", server.call("INFO", "commandstats"))[0])
+
+    warm = seconds(1, 20)
+    return {f"command after {gap_us} us": seconds(gap_us, 1) / warm for gap_us in GAPS_US}
+
+
 def measure_variation(server: Server) -> float:
     """The time for each command in windows of 100 ms, while the thread is never idle."""
     server.call("SET", "a", "x" * 16)
@@ -144,7 +167,7 @@ def main(programs: list[str]) -> None:
             server.call("CLUSTER", "ADDSLOTSRANGE", 0, 16383)
             while "cluster_state:ok" not in server.call("CLUSTER", "INFO"):
                 time.sleep(0.1)
-            repeats = [measure_costs(server) for _ in range(REPEATS)]
+            repeats = [measure_costs(server) | measure_cold_commands(server) for _ in range(REPEATS)]
             figures = {name: statistics.median(repeat[name] for repeat in repeats) for name in repeats[0]}
             figures["speedVariation"] = measure_variation(server)
         print(f"{server_name(program)}: " + "; ".join(f"{name} {value:.3f}" for name, value in figures.items()))
