@@ -32,6 +32,12 @@ package enum SizingDirectiveReader {
                     instead: error.instead)
             }
         }
+        // These only qualify the costs of requests, and a script may fill them in.
+        func number(_ name: String) -> Double? {
+            others.last { $0.name == name }?.arguments.first.flatMap { UInt16($0) }.map { Double($0) }
+        }
+        directives.ioThreads = number("io-threads") ?? 1
+        directives.tlsPort = number("tls-port") ?? 0
         return directives
     }
 

@@ -60,7 +60,8 @@ package struct ServerReport: Sendable {
         "total_reads_processed", "eventloop_cycles", "eventloop_duration_sum", "eventloop_duration_cmd_sum",
         "maxclients", "cluster_connections", "rejected_connections", "errorstat_OOM", "total_system_memory",
         "keyspace_hits", "keyspace_misses", "io_threads_active", "mem_replica_full_sync_buffer", "rdb_last_cow_size",
-        "aof_last_cow_size",
+        "aof_last_cow_size", "aof_delayed_fsync", "total_connections_received", "total_writes_processed",
+        "pubsub_clients", "instantaneous_output_kbps",
     ]
 
     private static let commandFieldPrefixes = [

@@ -144,6 +144,7 @@ package enum DemandReader {
         if spec.take("sharedConnections") != nil {
             demand.sharesConnections = reader.flag("sharedConnections", standard: false, origin: "default")
         }
+        demand.reconnects = reader.optional("reconnects", UnitText.share, "a percentage of the requests") ?? 0
         demand.replicaReads = reader.optional("replicaReads", UnitText.share, "a percentage such as 20%") ?? 0
         demand.unexplained = reader.optional("unexplained", UnitText.share, "a percentage such as 20%") ?? 0
         demand.provenance += reader.provenance.filter { $0.path != "newKeys" || demand.newKeys.value > 0 }
@@ -270,6 +271,14 @@ package enum DemandReader {
         server.bytesPerReply = reader.optional("bytesPerReply", UnitText.number, "a number of bytes such as 120")
         demand.provenance += reader.finish()
         demand.server = server
+        if server.measuredAt == 0 { demand.server.measuredAt = importedRate(of: demand) }
+    }
+
+    /// The requests per second of the busiest master in an import that predates `measuredAt`; otherwise 0.
+    private static func importedRate(of demand: Demand) -> Double {
+        guard ["reads", "writes"].allSatisfy({ demand.origin(of: $0) == .measurement }) else { return 0 }
+        let rates: [Double] = demand.shards.map { $0.reads * demand.reads.value + $0.writes * demand.writes.value }
+        return (rates.max() ?? 0) / Double(max(1, rates.count))
     }
 
     private static func readThread(_ server: inout Demand.Server, _ reader: inout QuantityReader) {
@@ -287,6 +296,10 @@ package enum DemandReader {
         let turnTime = reader.optional("turnTime", atMostOneSecond, "a duration such as 20us, up to 1s,")
         server.turnTime = turnTime ?? (reader.fields?.take("requestTime") == nil ? nil : 0)
         server.fsyncTime = reader.optional("fsyncTime", seconds, "a duration such as 2ms") ?? 0
+        server.fsyncSpread = reader.optional(
+            "fsyncSpread", { factorOfAtLeastOne($0).flatMap { $0 <= 1000 ? $0 : nil } }, "a factor from 1 to 1000")
+        server.connectionTime = reader.optional("connectionTime", atMostOneSecond, "a duration such as 60us, up to 1s,")
+        server.measuredAt = reader.optional("measuredAt", UnitText.rate, expectedRate) ?? 0
         server.speedVariation = reader.optional("speedVariation", UnitText.share, "a percentage such as 10%")
     }
 

@@ -23,7 +23,10 @@ extension Demand.Observed {
     }
 
     private static var flags: [(key: String, path: WritableKeyPath<Server, Bool>)] {
-        [("refusesWrites", \.refusesWrites), ("refusesClients", \.refusesClients), ("evicts", \.evicts)]
+        [
+            ("refusesWrites", \.refusesWrites), ("refusesClients", \.refusesClients), ("evicts", \.evicts),
+            ("delaysFsyncs", \.delaysFsyncs),
+        ]
     }
 
     private static let maxServers: Int = 2000
