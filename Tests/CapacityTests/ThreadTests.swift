@@ -100,7 +100,8 @@ struct ThreadTests {
             "cmdstat_eval:calls=1000,usec=8000000", "cmdstat_get:calls=10000,usec=7000000", "used_cpu_user:0.08",
             "used_cpu_sys:0")
         let perRequest = measured.slowCommands.reduce(measured.server.commandTime) { $0 + $1.share * $1.time }
-        #expect(isNear(perRequest * measured.reads.value * 10, 0.08))
+        let slowdown: Double = EventLoopCosts.commandSlowdown(afterIdle: 1e-3)
+        #expect(isNear(perRequest * slowdown * measured.reads.value * 10, 0.08))
     }
 
     @Test("The time of an fsync is the part of the turns in which the thread does not run")

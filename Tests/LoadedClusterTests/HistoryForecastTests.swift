@@ -204,11 +204,17 @@ struct HistoryForecastTests {
         #expect(without.demand.peak == 2 && !without.verdict.contains("single peak"))
     }
 
-    @Test func aBusyThreadContradictsTheModel() throws {
+    @Test func aBusyThreadDoesNotFit() throws {
         let result = try answer(
             cluster { _, _ in Self.figures(100).merging([.cpu: .init(peak: 0.99, usual: 0.6)]) { $1 } }, months: 0)
-        #expect(result.history?.checks.last?.agrees == false && result.outcome == .doesNotFit)
-        #expect(result.verdict.contains("The throughput's range is widened"))
+        #expect(result.outcome == .doesNotFit)
+    }
+
+    @Test func theCPUTimeAtThePeaksGivesTheCostOfARequest() throws {
+        let files = try cluster { _, _ in Self.figures(100).merging([.cpu: .init(peak: 0.5, usual: 0.26)]) { $1 } }
+        let result = try answer(files, months: 0)
+        let factor: Double = try #require(result.limits.first { $0.name == "cpu.thread" }?.factor)
+        #expect((2...3).contains(factor) && result.history?.checks.last?.agrees == true)
     }
 
     @Test func onlyEventsInBusyHoursMeetTheLoadOfThePeak() throws {

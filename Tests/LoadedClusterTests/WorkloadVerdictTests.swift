@@ -2,6 +2,7 @@ import Assessment
 import Availability
 import Capacity
 import ClusterModel
+import LoadSimulator
 import ModelFile
 import Planning
 import Randomness

@@ -14,6 +14,7 @@ extension LoadedModel {
     private var withWorkloadDerived: LoadedModel {
         var model = model
         model.workload = workload
+        model.dropRefutedLink()
         let loaded = withDerivedSettings(demand == nil ? model : model.withWorkloadApplied)
         guard case .kubernetes(let deployment) = model.deployment else { return loaded }
         let share = deployment.coreShare(besideBusy: model.environment.process.busyNeighbours)

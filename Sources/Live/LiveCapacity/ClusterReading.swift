@@ -1,7 +1,10 @@
 import Dataset
 package import LiveCluster
+import RESP
 package import RedisClient
 package import RedisCluster
+import RedisText
+import SystemModel
 
 /// The replies of a live cluster's servers. Collecting them does not change the cluster.
 package struct ClusterReading: Sendable {
@@ -108,7 +111,7 @@ package struct ClusterReading: Sendable {
             do {
                 var server = ServerReading(
                     address: openServer.address, before: openServer.before, after: after, seconds: seconds,
-                    configuration: try await openServer.queries.configuration(directives), keys: [])
+                    configuration: try await openServer.queries.configuration(directives + ["io-threads"]), keys: [])
                 if server.configuration.isEmpty {
                     problems.append("\(openServer.address): CONFIG GET is not allowed")
                 }
@@ -126,6 +129,21 @@ package struct ClusterReading: Sendable {
             await openServer.queries.connection.close()
         }
         guard !servers.isEmpty else { throw Failure.noAnswer(problems) }
+        await inspectBusiestMaster(options, for: watch)
+    }
+
+    /// Reads its clients' libraries, and times its fsyncs. Both are optional. They come after the counters have been
+    /// read, so that these requests don't count as load.
+    private mutating func inspectBusiestMaster(_ options: ConnectionOptions, for time: Duration) async {
+        let indices: [Int] = servers.indices.filter { servers[$0].isMaster }
+        guard let index = indices.max(by: { servers[$0].commands < servers[$1].commands }),
+            let connection = try? await RedisConnection.connect(to: servers[index].address, options: options)
+        else { return }
+        let list: String? = try? await connection.send(["CLIENT", "LIST"]).text
+        await connection.close()
+        servers[index].clients = ConnectedClients(clientList: list ?? "")
+        guard servers[index].sample.syncsEveryWrite else { return }
+        servers[index].fsyncs = await FsyncSampler.sample(servers[index].address, options: options, for: time)
     }
 
     /// Adds random keys to a master's reading, unless the master is still loading its data.

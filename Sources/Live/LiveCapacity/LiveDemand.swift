@@ -18,7 +18,8 @@ package struct LiveDemand: Sendable {
     /// The servers' version, and their directives, as `--set` options of the model.
     package var directives: [String] {
         let engine = reading.version.map { ["engine=\(Engine.nearest(to: $0).rawValue)"] } ?? []
-        return engine + ServerQueries.directives.compactMap { name in setting(name).map { "\(name)=\($0)" } }
+        let threads: [String] = reading.servers.compactMap(\.ioThreads).prefix(1).map { "io-threads=\($0)" }
+        return engine + threads + ServerQueries.directives.compactMap { name in setting(name).map { "\(name)=\($0)" } }
     }
 
     /// Describes the directives in which the servers differ, and the value used for all.

@@ -3,6 +3,7 @@ import RESP
 package import RedisClient
 package import RedisCluster
 import RedisText
+import SystemModel
 
 /// Two readings of one server, and a sample of its keys.
 package struct ServerReading: Sendable {
@@ -26,6 +27,18 @@ package struct ServerReading: Sendable {
     /// Whether the cluster lists it as a slot owner; nil without a cluster.
     package var ownsSlots: Bool?
 
+    /// The durations of single fsyncs in seconds, and the clients' libraries. Only the busiest master is asked.
+    var fsyncs: [Double] = []
+    var clients: ConnectedClients?
+
+    /// The commands between the two readings.
+    var commands: Double {
+        (after.number("total_commands_processed") ?? 0) - (before.number("total_commands_processed") ?? 0)
+    }
+
+    /// Its `io-threads`; nil without I/O threads.
+    package var ioThreads: Int? { configuration["io-threads"].flatMap { Int($0) }.flatMap { $0 > 1 ? $0 : nil } }
+
     /// A master without slots does not count.
     package var isMaster: Bool { after["role"] == "master" && ownsSlots != false }
 
@@ -34,6 +47,8 @@ package struct ServerReading: Sendable {
         sample.name = address.description
         sample.keys = keys
         sample.idleKeys = idleKeys
+        sample.fsyncs = fsyncs
+        sample.clients = clients
         sample.syncsEveryWrite = configuration["appendonly"] == "yes" && configuration["appendfsync"] == "always"
         sample.hasBundledAllocator = hasBundledAllocator
         sample.firstSlot = ownLine?.slots.map(\.lowerBound).min()

@@ -55,8 +55,6 @@ package struct LiveModel: Sendable {
     ) async throws -> LiveModel {
         let contact = try await ClusterContact.make(seeds, connection)
         let members = contact.members
-        async let trips = RoundTrips.measure(
-            members, probes: options.probes, over: options.watch, options: connection)
         var reading = ClusterReading(servers: [], problems: [])
         var problems = contact.problems
         do {
@@ -70,8 +68,9 @@ package struct LiveModel: Sendable {
         }
         var model = LiveModel()
         model.remarks = problems
-        // The probes must have ended, or their connections would count as clients.
-        let roundTrips = await trips
+        // The probes run alone, or they would count as load and as clients.
+        let roundTrips = await RoundTrips.measure(
+            members, probes: options.probes, over: min(options.watch, .seconds(2)), options: connection)
         let clients = await ClientLists.read(members, connection)
         let replies = ServerReplies(
             contact: contact, reading: reading, trips: roundTrips, clients: clients,

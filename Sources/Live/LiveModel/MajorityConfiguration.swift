@@ -36,6 +36,7 @@ struct MajorityConfiguration {
             }
             if let value = values.commonest { add(directive, value) }
         }
+        if let threads = servers.compactMap(\.ioThreads).min() { lines.append("io-threads \(threads)") }
         if serversWithConfig.isEmpty {
             remarks.append(
                 "CONFIG GET is refused: cluster-node-timeout and other settings that INFO omits are unknown; pass the "

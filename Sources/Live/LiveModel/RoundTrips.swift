@@ -25,8 +25,7 @@ struct RoundTrips: Sendable {
         return await withTaskGroup(of: (Bool, [Double]).self) { group in
             for member in direct where count > 0 {
                 let isLocal = isLocal(member.ip)
-                // Use 90 % of the time, to finish before the servers' connection counts are read.
-                let interval = time * 9 / (10 * count)
+                let interval = time / count
                 group.addTask { (isLocal, await probe(member.address, count, every: interval, options)) }
             }
             var trips = RoundTrips()

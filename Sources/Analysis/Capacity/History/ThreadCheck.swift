@@ -6,6 +6,8 @@ package struct ThreadCheck: Sendable {
     package struct Reading: Sendable {
         /// Reads and writes per second of the whole cluster.
         package let requests: Double
+        /// Those of the busiest master.
+        package let ofMaster: Double
         /// In cores.
         package let modelled: Double
         package let observed: Double
@@ -31,35 +33,41 @@ package struct ThreadCheck: Sendable {
             let writes = history[history.writeMetric]?.series
         else { return nil }
         let writesPerUnit = history.writeMetric == .writes ? 1 : 1 / max(1, model.bytes.stream)
-        func reading(reads: Double?, writes: Double?, cores: Double?) -> Reading? {
+        func reading(reads: Double?, writes: Double?, cores: Double?, isPeak: Bool) -> Reading? {
             guard let reads, let writes, let cores else { return nil }
             var amounts = model.demand
             amounts.reads.value = reads
             amounts.writes.value = writes * writesPerUnit
+            // The smaller rate may have its peak at another hour.
+            let smaller: WritableKeyPath<Demand, Demand.Amount> = reads < amounts.writes.value ? \.reads : \.writes
+            if isPeak { amounts[keyPath: smaller].value *= model.demand.historyUse?.overlap ?? 1 }
             // A server's use is raised to the observed one, which would always agree.
             let master = model.busiestMaster(amounts)
             let thread = model.threadUse(
                 master.server, reads: master.reads, writes: master.writes, connections: amounts.connections.value)
             let otherCores = master.observed.map(\.otherCores).max() ?? 0
             let modelled = min(thread.cores + otherCores, 1, model.site.coreLimit ?? 1)
-            return Reading(requests: reads + amounts.writes.value, modelled: modelled, observed: cores)
+            return Reading(
+                requests: amounts.requests, ofMaster: master.reads + master.writes, modelled: modelled,
+                observed: cores)
         }
         let readings = cpu.points.flatMap { point -> [Reading] in
             let (read, write) = (reads.points.last { $0.day == point.day }, writes.points.last { $0.day == point.day })
             return [
-                reading(reads: read?.peak, writes: write?.peak, cores: point.peak),
-                reading(reads: read?.usual, writes: write?.usual, cores: point.usual),
+                reading(reads: read?.peak, writes: write?.peak, cores: point.peak, isPeak: true),
+                reading(reads: read?.usual, writes: write?.usual, cores: point.usual, isPeak: false),
             ].compactMap(\.self)
         }.sorted { $0.requests < $1.requests }
         // Medians leave out a day on which a resync kept a thread busy.
         func median(_ part: ArraySlice<Reading>) -> Reading {
             Reading(
-                requests: part.map(\.requests).median ?? 0, modelled: part.map(\.modelled).median ?? 0,
+                requests: part.map(\.requests).median ?? 0, ofMaster: part.map(\.ofMaster).median ?? 0,
+                modelled: part.map(\.modelled).median ?? 0,
                 observed: part.map(\.observed).median ?? 0)
         }
         guard !readings.isEmpty else { return nil }
         low = median(readings.prefix(5))
         high = median(readings.suffix(5))
-        tolerance = model.usualThroughputUncertainty
+        tolerance = model.usualUncertainty(at: 1)
     }
 }

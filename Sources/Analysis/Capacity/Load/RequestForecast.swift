@@ -83,10 +83,13 @@ package struct RequestForecast: Sendable {
         let early: Double? = Self.lastMonth(of: demand, in: 0...(byTraffic ?? .infinity)) {
             study(at: $0)?.use(at: 0.95 * min(1, met / factor.value)) ?? 0 <= 1
         }
-        let uncertainty: Double = model.throughputUncertainty
+        let range: Interval =
+            runs == nil
+            ? model.range(around: factor.value)
+            : model.latencyRange(around: factor.value, seed: seed, shouldStop: shouldStop)
         limit = LimitForecast(
             limit: LimitUse(latency: answers, of: demand), factor: factor.value,
-            factorInterval: Interval(low: factor.interval.low / uncertainty, high: factor.interval.high * uncertainty),
+            factorInterval: range,
             months: early ?? byTraffic)
         isReachedEarly = early != nil
         threadLoad = thread.ratio
@@ -94,7 +97,7 @@ package struct RequestForecast: Sendable {
         highestTraffic = highest
         utilization = factor.value / saturatingFactor
         latencyByLoad = ([(1, answers.expected.value)] + tried).sorted { $0.factor < $1.factor }
-        self.answers = runs == nil ? answers : today.widening(answers, forThroughputWithin: uncertainty)
+        self.answers = runs == nil ? answers : today.widening(answers, forThroughputWithin: model.uncertainty(at: 1))
     }
 
     /// The months for which a growing workload passes a test, to within 5 %; nil if it still does at the range's end.

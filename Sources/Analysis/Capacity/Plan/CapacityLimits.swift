@@ -20,7 +20,8 @@ extension CapacityModel {
         case .server: serverLimits(amounts, serverUses)
         case .worker: workerLimits(amounts, serverUses)
         case .workerLost: workerLostLimits(amounts, serverUses)
-        case .storage: fileLimits(serverUses) + diskLimits(serverUses) + storageLimits(serverUses)
+        case .storage:
+            fileLimits(serverUses) + diskLimits(serverUses) + storageLimits(serverUses) + stalledStorageLimits
         }
     }
 

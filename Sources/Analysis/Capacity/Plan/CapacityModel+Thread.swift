@@ -6,28 +6,43 @@ package import SystemModel
 
 /// The main thread of each server, and the input of the load simulation.
 extension CapacityModel {
-    /// The factor by which the real throughput may be higher or lower than the forecast. It is wider if the costs of
-    /// the thread are defaults, or come from servers that lack some counters.
-    package var throughputUncertainty: Double { max(usualThroughputUncertainty, demand.historyUse?.widening ?? 1) }
+    /// A new connection takes turns of its own: to be accepted, to be set up, and to be closed.
+    private static let turnsPerConnection: Double = 3
 
-    /// The same factor unless a history contradicts it.
-    var usualThroughputUncertainty: Double { hasMeasuredThread ? 1.3 : 2 }
+    /// Whether TLS is added to default costs. Measured and stated costs include it.
+    package var assumesTLSCosts: Bool { directives.tlsPort > 0 && demand.server.turnTime == nil }
 
-    package var hasMeasuredThread: Bool { demand.provenance.contains { $0.path == "server.turnTime" && !$0.isGuess } }
+    /// Clients that connect for a few round trips have more connections as the load grows.
+    var opensConnectionsOnDemand: Bool { demand.reconnects * demand.pipelining >= 0.05 }
+
+    /// The costs of the thread, with a value for each one that the workload leaves open.
+    var threadCosts: Demand.Server {
+        var costs: Demand.Server = demand.server
+        let connection: Double = directives.tlsPort > 0 ? EventLoopCosts.tlsConnection : EventLoopCosts.connection
+        costs.connectionTime = costs.connectionTime ?? connection * costs.requestTime
+        costs.turnTime = costs.turnTime ?? EventLoopCosts.turn * costs.requestTime
+        if assumesTLSCosts {
+            costs.requestTime *= EventLoopCosts.tlsRequest
+            costs.byteTime += EventLoopCosts.tlsByteTime
+        }
+        return costs
+    }
 
     /// - Parameter connections: 0 if they are unknown.
     func serverThread(connections: Double) -> ServerThread {
-        let server = demand.server
+        let server: Demand.Server = threadCosts
+        let commandTime: Double = server.commandTime + demand.reconnects * (server.connectionTime ?? 0)
+        let turns: Double = 1 + Self.turnsPerConnection * min(1, demand.reconnects * demand.pipelining)
         var thread = ServerThread(
-            turnTime: server.turnTime ?? EventLoopCosts.turn * server.requestTime,
+            turnTime: turns * (server.turnTime ?? 0),
             // It grows linearly with the connections, and doubles at `connectionsAtHalf`.
             requestTime: server.requestTime * (1 + connections / server.connectionsAtHalf),
-            readTime: server.commandTime + (bytes.readRequest + bytes.readReply) * server.byteTime,
-            writeTime: server.commandTime + bytes.write * server.byteTime)
+            readTime: commandTime + (bytes.readRequest + bytes.readReply) * server.byteTime,
+            writeTime: commandTime + bytes.write * server.byteTime)
         thread.pipelining = demand.pipelining
         thread.slowCommands = demand.slowCommands
-        if connections > 0 { thread.connections = max(1, connections.rounded()) }
-        if demand.sharesConnections {
+        if connections > 0, !opensConnectionsOnDemand { thread.connections = max(1, connections.rounded()) }
+        if sharesConnections == true {
             let bytesPerTrip = demand.pipelining * max(1, bytes.readRequest)
             thread.tripsPerConnection = max(1, (EventLoopCosts.bytesPerRead / bytesPerTrip).rounded(.down))
         }
@@ -35,7 +50,7 @@ extension CapacityModel {
     }
 
     /// The cores that serverCron and the cluster bus take.
-    private var housekeeping: Double {
+    var housekeeping: Double {
         LoadSetup.housekeeping(
             of: model.environment.process, hz: Double(model.conf.hz), packetsPerSecond: bus.packetsPerSecond)
     }
@@ -77,7 +92,12 @@ extension CapacityModel {
             return LoadSetup.Server(reads: use.server.isMaster ? moment.reads : 0, writes: moment.writes)
         }
         var storage = StorageSettings(model)
-        if demand.server.fsyncTime > 0 { storage.measuredSync = demand.server.fsyncTime * 1e9 }
+        if demand.server.fsyncTime > 0 {
+            storage.measuredSync = demand.server.fsyncTime * 1e9
+            // Only the shape of this distribution counts for the AOF.
+            let median: Double = max(1, storage.disk.sync.quantile(0.5))
+            if let fsyncSpread { storage.disk.sync = .lognormal(p50: median, p99: median * max(1.01, fsyncSpread)) }
+        }
         var setup = LoadSetup(
             servers: loads, thread: serverThread(connections: connections), bytesPerWrite: bytes.stream,
             storage: storage, process: model.environment.process, hz: Double(model.conf.hz),

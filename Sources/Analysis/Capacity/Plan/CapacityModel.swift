@@ -201,7 +201,7 @@ package struct CapacityModel: Sendable {
             mainThread: threadUse(
                 server, reads: moment.reads, writes: moment.writes, connections: amounts.connections.value
             )
-            .raised(to: kind.observed, requests: reads + writes),
+            .raised(to: kind.observed, requests: reads + writes, peak: demand.peakOverMeasurement(at: amounts)),
             network: network, forkPause: memory.heap / 1_073_741_824 * demand.server.forkPerGibibyte,
             backlogSeconds: stream > 0 ? Double(model.conf.replicationBacklogBytes) / stream : .infinity,
             observed: kind.observed)

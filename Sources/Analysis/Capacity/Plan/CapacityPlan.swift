@@ -64,10 +64,15 @@ package struct CapacityPlan: Sendable {
 
     package var limits: [LimitForecast] { verdict.limits }
 
+    /// The pods that no worker takes. The limits count on their servers all the same.
+    package var pendingPods: Int { now.count { $0.server.worker == nil } }
+
     /// False if a hard limit is exceeded today; nil if none is known to be, but some capacities or loads are unknown.
     package var isEnough: Bool? {
-        if limits.contains(where: { $0.limit.kind == .hard && $0.isExceeded }) { return false }
-        return unknown.isEmpty && model.demand.openGaps.isEmpty ? true : nil
+        let undecided = UndecidedLimits(self, months: 0)
+        let known: [LimitForecast] = limits.filter { !undecided.names.contains($0.limit.name) }
+        if known.contains(where: { $0.limit.kind == .hard && $0.isExceeded }) { return false }
+        return undecided.isEmpty && pendingPods == 0 && unknown.isEmpty && model.demand.openGaps.isEmpty ? true : nil
     }
 }
 

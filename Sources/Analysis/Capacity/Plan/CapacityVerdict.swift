@@ -11,7 +11,8 @@ package struct CapacityVerdict: Sendable {
         _ model: CapacityModel, seed: UInt64, effort: RequestForecast.Effort,
         shouldStop: @escaping () -> Bool = { false }
     ) {
-        let formulas: [LimitForecast] = LimitForecast.all(of: model)
+        var formulas: [LimitForecast] = LimitForecast.all(of: model)
+        if case .runs = effort { formulas = formulas.map(model.widened) }
         let demand: Demand = model.demand
         let first: LimitForecast? = formulas.mostUrgent
         var atFirst: Demand = demand.scaled(by: min(1e6, max(1, first?.factor ?? 1)))

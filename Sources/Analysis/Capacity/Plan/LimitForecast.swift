@@ -77,9 +77,13 @@ package struct LimitForecast: Sendable {
         self.limit = limit
         self.factor = factor
         self.months = months
-        let uncertainty = model.throughputUncertainty
-        let hasRange = limit.name == .thread && factor.isFinite
-        factorInterval = hasRange ? Interval(low: factor / uncertainty, high: factor * uncertainty) : nil
+        guard limit.name == .thread, factor.isFinite else {
+            factorInterval = nil
+            return
+        }
+        let range: Interval = model.range(around: factor)
+        // The thread has carried the load at which it was measured.
+        factorInterval = Interval(low: max(range.low, min(factor, model.measuredFactor ?? 0)), high: range.high)
     }
 
     init(limit: LimitUse, factor: Double, factorInterval: Interval?, months: Double?) {

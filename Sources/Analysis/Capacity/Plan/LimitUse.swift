@@ -33,6 +33,7 @@ package struct LimitUse: Sendable, Equatable {
         case disk = "storage.disk"
         case storageBandwidth = "storage.bandwidth"
         case storageCommits = "storage.commits"
+        case storageStalls = "storage.stalls"
     }
 
     package let name: Name

@@ -1,3 +1,4 @@
+import RedisCluster
 package import SystemModel
 
 /// A measurement is a lower bound for its server. The parts of it that keys and requests cause shrink with them, for
@@ -42,8 +43,10 @@ extension ServerMemory {
 
 extension ServerUse.Thread {
     /// The thread with the work that these servers had besides reads and writes, and at least their CPU time.
-    func raised(to servers: [Demand.ObservedServer], requests: Double) -> ServerUse.Thread {
-        guard let otherCores = servers.map(\.otherCores).max() else { return self }
+    ///
+    /// - Parameter peak: the factor on that other work. Clients cause most of it, so it rises with their peak.
+    func raised(to servers: [Demand.ObservedServer], requests: Double, peak: Double) -> ServerUse.Thread {
+        guard let otherCores = servers.map({ $0.otherCores * peak }).max() else { return self }
         let least = leastCores + otherCores
         let measured = servers.map { $0.cores(atRequests: requests) }.max() ?? 0
         return ServerUse.Thread(
@@ -105,6 +108,18 @@ extension CapacityModel {
                 name: .thread, subject: "main thread of \(server.displayName) (\(detail))",
                 consequence: "requests queue up: a thread counts as full from 95 % of its CPU", kind: .hard,
                 unit: .share, use: cores, capacity: capacity)
+        }
+    }
+
+    /// Each count of `aof_delayed_fsync` is a write that has waited 2 s for an fsync, of which one is due each second
+    /// (aof.c, flushAppendOnlyFile).
+    var stalledStorageLimits: [LimitUse] {
+        guard model.conf.appendOnly, model.conf.appendFsync != .no else { return [] }
+        return demand.observed.servers.filter(\.delaysFsyncs).prefix(1).map { server in
+            LimitUse(
+                name: .storageStalls, subject: "fsync on the storage of \(server.displayName)",
+                consequence: "the server freezes while it waits for its disk: aof_delayed_fsync is rising", kind: .hard,
+                unit: .seconds, use: 2, capacity: 1)
         }
     }
 
@@ -174,6 +189,12 @@ extension CapacityModel {
 }
 
 extension Demand {
+    /// The peak as a multiple of the load at which the servers were observed. With a history, that load is unknown.
+    func peakOverMeasurement(at amounts: Demand) -> Double {
+        guard history == nil, peak.factor > 1, requests > 0 else { return 1 }
+        return max(1, peak.factor * amounts.requests / requests)
+    }
+
     /// The parts of the workload that are neither measured nor set by the user. With any of them, it is unknown whether
     /// the workload fits.
     package var openGaps: [Gap] {

@@ -65,8 +65,21 @@ extension SystemModel {
 }
 
 extension Demand {
+    /// The measured shard that gets most of the requests although its slots don't explain that, and its fraction of
+    /// them. They may all go to one key. Nil if there is no such shard, or if the user has stated `hotKey`.
+    package func dominantShard(in model: SystemModel) -> (index: Int, fraction: Double)? {
+        let parts = model.initialState.layout(model.shape).parts
+        let loads: [Double] = shards.map { $0.reads * reads.value + $0.writes * writes.value }
+        guard server.measuredAt >= Self.idleRate, source(of: "hotKey") == nil, loads.count == parts.count,
+            let index = loads.indices.max(by: { loads[$0] < loads[$1] })
+        else { return nil }
+        let fraction: Double = loads[index] / loads.reduce(0, +)
+        let slots: Double = Double(parts[index].count) / Double(SlotLayout.slotCount)
+        return fraction > max(0.5, 1.5 * slots) ? (index, fraction) : nil
+    }
+
     /// The workload after the slots of `old` are spread evenly over `count` shards. Each slot takes along an equal part
-    /// of the amounts that were measured on its shard.
+    /// of the amounts that were measured on its shard. The additional requests of a dominant shard stay together.
     package func rebalanced(from old: SystemModel, to count: Int) -> Demand {
         let slots = old.initialState.layout(old.shape).parts.map { Double($0.count) / Double(SlotLayout.slotCount) }
         guard shards.count == slots.count, count > 0 else { return self }
@@ -75,16 +88,24 @@ extension Demand {
         let kept = slots.indices.map { $0 < count ? min(1, even / slots[$0]) : 0 }
         let lacking = (0..<count).map { max(0, even - ($0 < slots.count ? slots[$0] : 0)) }
         let moved = lacking.reduce(0, +)
-        func spread(_ amount: (Shard) -> Double) -> [Double] {
-            let pool = zip(shards, kept).reduce(0) { $0 + amount($1.0) * (1 - $1.1) }
+        func spread(_ amounts: [Double]) -> [Double] {
+            let pool = zip(amounts, kept).reduce(0) { $0 + $1.0 * (1 - $1.1) }
             return (0..<count).map { index in
-                let own = index < shards.count ? amount(shards[index]) * kept[index] : 0
+                let own = index < shards.count ? amounts[index] * kept[index] : 0
                 return own + (moved > 0 ? pool * lacking[index] / moved : 0)
             }
         }
-        let (memory, snapshot, writes, reads) = (
-            spread(\.memory), spread(\.snapshot), spread(\.writes), spread(\.reads)
-        )
+        func spread(requests: [Double]) -> [Double] {
+            guard let hot = dominantShard(in: old)?.index else { return spread(requests) }
+            let ofOthers: Double = requests.reduce(0, +) - requests[hot]
+            var divisible: [Double] = requests
+            divisible[hot] = min(requests[hot], ofOthers * slots[hot] / (1 - slots[hot]))
+            var result: [Double] = spread(divisible)
+            result[min(hot, count - 1)] += requests[hot] - divisible[hot]
+            return result
+        }
+        let (memory, snapshot) = (spread(shards.map(\.memory)), spread(shards.map(\.snapshot)))
+        let (writes, reads) = (spread(requests: shards.map(\.writes)), spread(requests: shards.map(\.reads)))
         var rebalanced = self
         rebalanced.shards = (0..<count).map {
             Shard(memory: memory[$0], snapshot: snapshot[$0], writes: writes[$0], reads: reads[$0])

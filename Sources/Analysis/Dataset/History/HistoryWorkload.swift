@@ -40,6 +40,7 @@ struct HistoryWorkload {
         readTraffic()
         readData()
         readShards()
+        readCosts()
         readThread()
         readHours()
         readGaps()
@@ -160,6 +161,7 @@ struct HistoryWorkload {
 
     /// The observed CPU use is a lower bound for the busiest master, as that of any other measurement is.
     private mutating func readThread() {
+        demand.historyUse = use
         let capacity = capacity(demand.atPeak)
         if let check = ThreadCheck(capacity, forecast), !check.agrees { use.widening = check.factor }
         guard let cores = forecast[.cpu]?.series.recent.recurringPeak, cores > 0,

@@ -1,6 +1,7 @@
 /// The commands that read keys and those that write them, according to the `COMMAND` flags of 6.2.5, 7.0.15, 8.2.3 and
 /// Valkey 9.1.2. Commands that empty, move or swap databases are excluded.
 ///
+/// SPUBLISH counts as a read, because it goes to the shard of its channel.
 /// EVAL, FCALL and similar commands are in neither set: INFO counts the commands that scripts call separately.
 enum CommandNames {
     static let reads = names(
@@ -13,7 +14,7 @@ enum CommandNames {
         type vcard vdim vemb vgetattr vinfo vismember vlinks vrandmember vsim xinfo xlen xpending xrange
         xread xrevrange zcard zcount zdiff zinter zintercard zlexcount zmscore zrandmember zrange
         zrangebylex zrangebyscore zrank zrevrange zrevrangebylex zrevrangebyscore zrevrank zscan zscore
-        zunion
+        zunion spublish
         """)
 
     static let writes = names(
@@ -35,7 +36,7 @@ enum CommandNames {
         acl asking auth bgrewriteaof bgsave client cluster command commandlog config dbsize debug discard
         echo eval eval_ro evalsha evalsha_ro exec fcall fcall_ro function hello info lastsave latency
         module monitor multi ping psubscribe psync publish pubsub punsubscribe quit readonly readwrite
-        replconf reset role save script select slowlog spublish ssubscribe subscribe sunsubscribe sync
+        replconf reset role save script select slowlog ssubscribe subscribe sunsubscribe sync
         time unsubscribe unwatch wait waitaof watch
         """)
 
@@ -46,6 +47,9 @@ enum CommandNames {
         acl auth client cluster command config dbsize echo hello info latency memory ping psubscribe psync publish
         pubsub punsubscribe quit readonly replconf role slowlog subscribe time unsubscribe
         """)
+
+    /// The keyless commands that clients send on a new connection.
+    static let setUp: Set<String> = names("auth client cluster command hello ping quit readonly")
 
     private static func names(_ text: String) -> Set<String> {
         Set(text.split(whereSeparator: \.isWhitespace).map(String.init))

@@ -29,7 +29,7 @@ struct CommandTimes {
     private static let longestLostCore = 0.1
     /// A nearly idle server runs each call with cold CPU caches, so that a quick command may take this long, s.
     /// Such a call says nothing about the same command under load.
-    private static let longestColdCall: Double = 1e-3
+    static let longestColdCall: Double = 1e-3
     private static let maxSlowClasses = 20
     /// The time of these includes that of the commands that they run, which are counted too.
     private static let containers: Set<String> = [

@@ -55,6 +55,7 @@ struct ServerObservation {
         readMaxMemory(directives)
         readClients(directives)
         readThread()
+        observed.delaysFsyncs = sample.increase("aof_delayed_fsync") ?? 0 > 0
     }
 
     /// Keeps the higher of its own amounts and those of another reply of the same server.
@@ -79,7 +80,7 @@ struct ServerObservation {
             observed.usedMemory, observed.clientMemory, observed.linkMemory, observed.scriptMemory,
             observed.otherMemory, observed.bufferMemory, observed.excessMemory, observed.cores,
         ]
-        return amounts.contains { $0 > 0 } || observed.refusesClients
+        return amounts.contains { $0 > 0 } || observed.refusesClients || observed.delaysFsyncs
             || observed.residentMemory > 0.9 * (observed.hostMemory > 0 ? observed.hostMemory : .infinity)
     }
 
@@ -136,8 +137,8 @@ struct ServerObservation {
         // A workload file has two decimals.
         observed.cores = (cores * 100).rounded(.up) / 100
         guard let (counters, factor) = sample.costs, counters.hasCommandRates else { return }
-        let otherCores = min(cores, ThreadMeasurement.otherCores(of: counters) * factor)
-        if otherCores >= Self.notableCores / 2 { observed.otherCores = (otherCores * 100).rounded() / 100 }
+        let otherCores = min(cores, ThreadCounters(counters).otherSeconds / counters.seconds * factor)
+        if otherCores >= ThreadCounters.notableOtherCores { observed.otherCores = (otherCores * 100).rounded() / 100 }
         observed.command = counters.costliestCommand ?? ""
     }
 }

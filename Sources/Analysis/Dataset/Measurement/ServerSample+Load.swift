@@ -7,7 +7,8 @@ extension ServerSample {
     private static let counters = [
         "uptime_in_seconds", "total_commands_processed", "total_reads_processed", "eventloop_cycles",
         "eventloop_duration_cmd_sum", "used_cpu_user", "used_cpu_sys", "used_cpu_user_main_thread",
-        "used_cpu_sys_main_thread", "total_net_input_bytes", "total_net_output_bytes",
+        "used_cpu_sys_main_thread", "total_net_input_bytes", "total_net_output_bytes", "total_connections_received",
+        "total_writes_processed",
     ]
 
     private var uptime: Double? { after.amount("uptime_in_seconds").flatMap { $0 >= 1 ? $0 : nil } }

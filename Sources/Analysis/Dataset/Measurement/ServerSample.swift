@@ -1,5 +1,6 @@
 package import RedisCluster
 import RedisText
+package import SystemModel
 
 /// One or two replies of a server to INFO, and some of its keys.
 package struct ServerSample: Sendable {
@@ -15,6 +16,10 @@ package struct ServerSample: Sendable {
     let hasCommandRates: Bool
     /// Whether it runs with `appendfsync always`.
     package var syncsEveryWrite = false
+    /// The durations of single fsyncs in seconds; empty if they were not sampled.
+    package var fsyncs: [Double] = []
+    /// Nil if it was not asked for CLIENT LIST.
+    package var clients: ConnectedClients?
     package var keys: [SampledKey] = []
     package var idleKeys: [IdleKey] = []
     /// Whether it uses the allocator bundled with Redis; nil if unknown.

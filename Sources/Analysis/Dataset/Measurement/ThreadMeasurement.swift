@@ -7,119 +7,126 @@ import SystemModel
 /// Divides the CPU time of the masters' main threads into the costs of a turn of the event loop, of a round trip, and
 /// of a command. `EventLoopCosts` has their ratios, so one measurement at any load gives all three.
 struct ThreadMeasurement {
-    /// The counters of one master between its two replies.
-    private struct Master {
-        let sample: ServerSample
-        let times: CommandTimes
-        let requests: Double
-        let writes: Double
-        /// The reads from clients' sockets.
-        let socketReads: Double
-        /// Nil before Redis 7.2.
-        let turns: Double?
-        /// The CPU time outside commands, less the time for the bytes of requests and replies.
-        let loopSeconds: Double
-        /// The CPU time that reads and writes don't cause. The other counters leave its part out.
-        let otherSeconds: Double
-
-        /// A request never takes this long outside its command, in seconds.
-        private static let longestRequest = 500e-6
-
-        init(_ sample: ServerSample) {
-            let traffic = ShardTraffic(sample)
-            self.sample = sample
-            times = CommandTimes(sample)
-            requests = traffic.requests * sample.seconds
-            writes = traffic.writes * sample.seconds
-            let rest = max(0, (sample.threadSeconds ?? 0) - times.totalSeconds)
-            let bytes = sample.traffic.map { ($0.received + $0.sent) * sample.seconds } ?? 0
-            let loop = max(rest / 2, rest - bytes * Demand.Server().byteTime)
-            // A pool may send a PING with each request, which is then a part of that request's cost.
-            let keyless = sample.calls(of: CommandNames.keyless).calls
-            let fractionOfCalls = keyless > requests ? 2 * requests / (keyless + requests) : 1
-            loopSeconds = min(loop * fractionOfCalls, requests * Self.longestRequest)
-            otherSeconds = times.keylessSeconds + (loop > 0 ? rest * (1 - loopSeconds / loop) : 0)
-            socketReads = sample.increase("total_reads_processed").map { $0 * fractionOfCalls } ?? requests
-            turns = sample.increase("eventloop_cycles").map { $0 * fractionOfCalls }
-        }
-
-        /// The counted turns, or else as many as requests that arrive at random would take.
-        func turns(ifUnitIs unit: Double) -> Double {
-            if let turns { return turns }
-            let cores =
-                (unit * (socketReads + EventLoopCosts.dispatch * requests) + times.totalSeconds) / sample.seconds
-            return socketReads
-                / ServerThread.meanBatch(
-                    trips: socketReads / sample.seconds, turnTime: unit * EventLoopCosts.turn, cores: cores)
-        }
-
-        /// The cost of all its turns, in units of `EventLoopCosts`.
-        func costOfTurns(ifUnitIs unit: Double) -> Double {
-            let turns = turns(ifUnitIs: unit)
-            let idleSeconds = max(0, sample.seconds - (sample.threadSeconds ?? 0))
-            return turns * EventLoopCosts.turn(afterIdle: idleSeconds / max(1, turns))
-        }
-
-        /// The turns that had a write.
-        var turnsWithWrites: Double {
-            guard let turns, turns > 0, requests > 0 else { return 0 }
-            return min(writes, turns * (1 - pow(1 - writes / requests, max(1, requests / turns))))
-        }
-    }
+    private typealias Master = ThreadCounters
 
     /// The masters whose counters show the cost of their current load.
     private let masters: [Master]
     /// The masters whose slow commands are known.
     private let counting: [Master]
 
-    /// Fewer calls give no reliable mean.
+    /// The requests per second of the busiest master now.
+    private let currentRate: Double
+    private let usesTLS: Bool
+
+    /// Among fewer calls, a few slow ones say nothing about the spread of a command's time.
     private static let minRequests = 1000.0
-    /// Below this many requests a second on the average master, housekeeping is a large part of the CPU time.
-    private static let minRate = 300.0
+    /// Over a server's whole life, idle time weighs more. At this mean rate, its costs count as much as the defaults.
+    private static let evenRateSinceStart: Double = 150
     private static let minFsyncs = 20.0
-    private static let idleSource = "guess: the servers were nearly idle when they were measured"
+    /// More new connections per second than these are not probes.
+    private static let mostProbes: Double = 30
+    /// With new connections, any time of a socket read beyond this many seconds belongs to their TLS handshakes.
+    private static let longestUnit: Double = 30e-6
     static let estimatedTurnsSource = "guess: these servers don't count the turns of their event loop"
 
-    init(masters samples: [ServerSample]) {
-        let watched = samples.filter(\.hasCommandRates).map(Master.init)
+    init(_ servers: [ServerSample], usesTLS: Bool) {
+        // Connections without requests are probes if every server gets them.
+        let unused: [Double] = servers.filter(\.hasCommandRates).compactMap { server in
+            let surplus: Double = (server.rate("total_connections_received") ?? 0) - ShardTraffic(server).requests
+            return surplus > 0 ? surplus : nil
+        }
+        let accepted: [Double] = servers.compactMap { $0.rate("total_connections_received") }
+        let probes: Double = max(Master.usualProbes, min(unused.max() ?? 0, accepted.min() ?? 0, Self.mostProbes))
+        let samples: [ServerSample] = servers.filter(\.isMaster)
+        let watched = samples.filter(\.hasCommandRates).map { Master($0, probes: probes) }
         let others = samples.filter { !$0.hasCommandRates }
         // Slow calls since the start may be long past, unless the server is still busy.
         let busy = others.filter { $0.costs != nil && ($0.cores ?? 0) >= 0.5 }
-        counting = watched + busy.map(\.sinceStart).filter(\.hasCommandRates).map(Master.init)
-        // Over a server's whole life, idle time weighs too much unless its mean load is high.
+        counting = watched + busy.map(\.sinceStart).filter(\.hasCommandRates).map { Master($0) }
         let sinceStart = others.compactMap(\.costs?.sample).filter { $0.hasCommandRates && $0.threadSeconds != nil }
-            .map(Master.init).filter { $0.requests >= Self.minRate * $0.sample.seconds }
-        masters = watched.isEmpty ? sinceStart : watched
+        let busiest: ServerSample? = samples.max { ShardTraffic($0).requests < ShardTraffic($1).requests }
+        // The past costs of quiet masters don't stand for one that has suddenly become busy.
+        masters = watched.isEmpty && busiest?.costs != nil ? sinceStart.map { Master($0) } : watched
+        currentRate = busiest.map { ShardTraffic($0).requests } ?? 0
+        self.usesTLS = usesTLS
     }
 
-    /// The CPU time per second that a server's reads and writes don't cause.
-    static func otherCores(of sample: ServerSample) -> Double { Master(sample).otherSeconds / sample.seconds }
-
     private func sum(_ amount: (Master) -> Double) -> Double { masters.reduce(0) { $0 + amount($1) } }
+
+    private var isNearlyIdle: Bool { counting.reduce(0, { $0 + $1.requests }) < Self.minRequests }
+
+    /// The weight of the measured costs against the defaults, 0 ... 1.
+    private var weight: Double {
+        let even: Double = masters.contains(where: \.sample.isSinceStart) ? Self.evenRateSinceStart : Demand.idleRate
+        return Demand.weightOfCosts(measuredAt: masters.map(\.rate).max() ?? 0, even: even)
+    }
+
+    private func blend(_ measured: Double, with usual: Double) -> Double {
+        min(1, pow(measured, weight) * pow(usual, 1 - weight))
+    }
 
     func add(to draft: inout DemandDraft) {
         addSlowCommands(to: &draft)
         addFsyncTime(to: &draft)
-        let requests = sum(\.requests)
-        guard requests >= Self.minRequests else { return }
-        let unit = unitSeconds
-        let commandTime = sum(\.times.quickSeconds) / requests + unit * EventLoopCosts.dispatch
-        draft.setMeasured("server.commandTime", \.server.commandTime, commandTime, .seconds)
+        addFsyncSpread(to: &draft)
+        if let shared = masters.lazy.compactMap(\.sample.clients?.shareConnections).first,
+            [.omitted, .measurement].contains(draft.demand.origin(of: "sharedConnections"))
+        {
+            draft.setMeasured("sharedConnections", text: "\(shared)") { $0.sharesConnections = shared }
+        }
+        // Costs that would be the defaults to within rounding are not called measured.
+        let hasCosts: Bool = weight > 0.01
+        if hasCosts || (currentRate > 0 && draft.demand.server.turnTime == nil) {
+            draft.setMeasured("server.measuredAt", \.server.measuredAt, currentRate)
+        }
+        guard hasCosts else { return }
+        let unit: Double = unitSeconds
+        let commandTime: Double = sum(commandSeconds) / sum(\.requests) + unit * EventLoopCosts.dispatch
+        draft.setMeasured(
+            "server.commandTime", \.server.commandTime, blend(commandTime, with: Demand.Server().commandTime), .seconds)
         guard masters.allSatisfy({ $0.sample.threadSeconds != nil && !$0.sample.isThreadInDoubt }) else { return }
+        addRoundTrips(to: &draft, unit: unit)
+        addConnections(to: &draft, unit: unit)
+    }
+
+    /// The time that a busy server needs for the commands that are not listed as slow.
+    private func commandSeconds(of master: Master) -> Double {
+        let unlisted = master.times.slow.filter { isNearlyIdle && $0.seconds < CommandTimes.longestColdCall }
+        let seconds: Double = unlisted.reduce(master.times.quickSeconds) { $0 + $1.calls * $1.seconds }
+        return (seconds + master.published.seconds) / master.slowdown
+    }
+
+    private func addRoundTrips(to draft: inout DemandDraft, unit: Double) {
         // A script's commands count as a pipeline too. Reads beyond one for each request belong to PINGs and to large
         // requests, and are shared among the round trips.
-        let trips = max(1, sum { min($0.socketReads, $0.requests) })
+        let trips: Double = max(1, sum { min($0.requestReads, $0.requests) })
         if masters.allSatisfy({ $0.sample.increase("total_reads_processed") != nil }) {
-            draft.setMeasured("pipelining", \.pipelining, min(10_000, requests / trips))
+            draft.setMeasured("pipelining", \.pipelining, min(10_000, max(1, sum(\.requests) / trips)))
         }
+        let usual: Double = Demand.Server().requestTime
         let slowdownByConnections = 1 + draft.demand.connections.value / draft.demand.server.connectionsAtHalf
-        let requestTime = unit * sum(\.socketReads) / trips / slowdownByConnections
-        draft.setMeasured("server.requestTime", \.server.requestTime, min(1, requestTime), .seconds)
-        let turnTime = min(1, unit * EventLoopCosts.turn)
-        var source = masters.allSatisfy { $0.turns != nil } ? nil : Self.estimatedTurnsSource
-        if requests < Self.minRate * sum(\.sample.seconds) { source = source ?? Self.idleSource }
+        let perTrip: Double = sum { $0.requestReads + EventLoopCosts.push * $0.pushesUnderLoad } / trips
+        let requestTime: Double = blend(
+            unit * perTrip / slowdownByConnections, with: usesTLS ? usual * EventLoopCosts.tlsRequest : usual)
+        draft.setMeasured("server.requestTime", \.server.requestTime, requestTime, .seconds)
+        let sharedPushes: Double = EventLoopCosts.push * sum { $0.pushes - $0.pushesUnderLoad } / trips
+        let turnTime: Double = blend(unit * (EventLoopCosts.turn + sharedPushes), with: usual * EventLoopCosts.turn)
+        let source: String? = masters.allSatisfy { $0.turns != nil } ? nil : Self.estimatedTurnsSource
         draft.setMeasured("server.turnTime", text: QuantityUnit.seconds.text(turnTime), source: source) {
             $0.server.turnTime = turnTime
+        }
+    }
+
+    private func addConnections(to draft: inout DemandDraft, unit: Double) {
+        let connections: Double = sum(\.connections)
+        guard connections > 0 || draft.demand.origin(of: "reconnects") == .measurement else { return }
+        draft.setMeasured("reconnects", \.reconnects, connections / sum(\.requests), .share)
+        guard connections > 0 else { return }
+        let handshakes: Double = max(0, sum { $0.loopSeconds - unit * $0.units(ifUnitIs: unit) })
+        let setUp: Double = sum { unit * $0.setUp.calls + $0.setUp.seconds / $0.slowdown }
+        let time: Double = min(1, unit * (Master.accept + 1) + (handshakes + setUp) / connections)
+        draft.setMeasured("server.connectionTime", text: QuantityUnit.seconds.text(time)) {
+            $0.server.connectionTime = time
         }
     }
 
@@ -128,10 +135,9 @@ struct ThreadMeasurement {
     private var unitSeconds: Double {
         var unit = 0.0
         for _ in 0..<30 {
-            let units = sum {
-                $0.costOfTurns(ifUnitIs: unit) + $0.socketReads + EventLoopCosts.dispatch * $0.requests
-            }
-            unit = sum(\.loopSeconds) / units
+            let units: Double = sum { $0.units(ifUnitIs: unit) }
+            let withoutHandshakes: Double = sum { $0.loopSeconds - $0.connections * Master.longestHandshake } / units
+            unit = min(sum(\.loopSeconds) / units, max(Self.longestUnit, withoutHandshakes))
         }
         return unit
     }
@@ -144,7 +150,6 @@ struct ThreadMeasurement {
         guard let rate = counting.map({ $0.requests / $0.sample.seconds }).max(), rate > 0,
             let worst = counting.max(by: { weight($0) < weight($1) }), !worst.times.slow.isEmpty
         else { return }
-        let isNearlyIdle = counting.reduce(0, { $0 + $1.requests }) < Self.minRequests
         let slowCalls = isNearlyIdle ? worst.times.slowUnderLoadToo(on: worst.sample) : worst.times.slow
         var classes = slowCalls.map { (calls: $0, seconds: worst.sample.seconds) }
         // The longest call of any master decides whether the node timeout passes.
@@ -157,11 +162,22 @@ struct ThreadMeasurement {
         guard !classes.isEmpty else { return }
         let commands = classes.map { slow, seconds in
             Demand.SlowCommand(
-                name: slow.name.uppercased(), share: min(1, slow.calls / seconds / rate), time: slow.seconds)
+                name: slow.name.uppercased(), share: min(1, slow.calls / seconds / rate),
+                time: worst.warmSeconds(of: slow))
         }
         draft.setMeasured("slowCommands", text: Set(commands.map(\.name)).sorted().joined(separator: ", ")) {
             $0.slowCommands = commands
         }
+    }
+
+    private func addFsyncSpread(to draft: inout DemandDraft) {
+        let times: [Double] = masters.flatMap(\.sample.fsyncs).sorted()
+        guard Double(times.count) >= Self.minFsyncs else { return }
+        let spread: Double = times[times.count * 99 / 100] / times[times.count / 2]
+        draft.setMeasured("server.fsyncSpread", \.server.fsyncSpread, min(1000, spread))
+        // A sample may span two fsyncs, so the counters give the better mean.
+        guard !draft.hasMeasured("server.fsyncTime") else { return }
+        draft.setMeasured("server.fsyncTime", \.server.fsyncTime, times.reduce(0, +) / Double(times.count), .seconds)
     }
 
     /// Under `appendfsync always`, the part of the turns' duration that is not CPU time is spent waiting for fsyncs.

@@ -34,6 +34,7 @@ package struct WorkloadMeasurement {
     package static let unmeasuredReadsSource: String =
         "guess: not measured, because INFO lacks commandstats or they were reset; save INFO all twice"
     static let estimatedReadsSource: String = "guess: from the commands per second in INFO; save INFO all twice"
+    package static let refutedSizeSource: String = "INFO of the servers: their traffic is too low for whole values"
     package static let lifetimeSource: String = "guess: from avg_ttl"
 
     /// - Parameters:
@@ -98,9 +99,10 @@ package struct WorkloadMeasurement {
         readTraffic(&draft)
         readShards(&draft)
         HitRateMeasurement(servers, shardCount: shardCount)?.add(to: &draft)
-        ThreadMeasurement(masters: servers.filter(\.isMaster)).add(to: &draft)
+        ThreadMeasurement(servers, usesTLS: directives.tlsPort > 0).add(to: &draft)
         readServers(&draft)
         readValues(&draft)
+        dropRefutedSizes(&draft)
         // The speeds depend on the snapshot size and the values that `readKeys` and `readValues` have put in the draft.
         readSpeeds(&draft)
         readObservations(&draft)
@@ -148,11 +150,40 @@ package struct WorkloadMeasurement {
         let bytes = servers.compactMap(\.traffic)
         guard countsCommands, reads * seconds >= 1000, bytes.count == servers.count, !draft.isSet("keySize", "values")
         else { return }
-        let received = bytes.map(\.received).reduce(0, +)
-        let sent = bytes.map(\.sent).reduce(0, +)
+        // As for the reads, masters without a reply count as the average of the others.
+        func total(_ amount: ((received: Double, sent: Double)) -> Double) -> Double {
+            let ofReplicas: [Double] = servers.filter { !$0.isMaster }.compactMap(\.traffic).map(amount)
+            return ofReplicas.reduce(clusterTotal(masters.compactMap(\.traffic).map(amount)), +)
+        }
+        let (received, sent): (Double, Double) = (total(\.received), total(\.sent))
         draft.setMeasured("server.bytesPerRequest", \.server.bytesPerRequest, max(0, received - stream) / reads)
         draft.setMeasured(
             "server.bytesPerReply", \.server.bytesPerReply, max(0, sent - writes * CommandBytes.writeReply) / reads)
+    }
+
+    /// By default, a write or a reply has the size of a whole value. The masters' traffic can refute that.
+    private func dropRefutedSizes(_ draft: inout DemandDraft) {
+        guard !draft.isSet("keySize", "values") else { return }
+        let masters: [ServerSample] = servers.filter(\.isMaster)
+        let assumed = CommandBytes(draft.demand)
+        func bound(
+            _ path: String, _ setting: WritableKeyPath<Demand, Double?>, _ size: Double,
+            calls: (ShardTraffic) -> Double, bytes: (ServerSample) -> Double?
+        ) {
+            let traffic: [Double] = masters.compactMap(bytes)
+            let most: Double = traffic.reduce(0, +) / masters.map(ShardTraffic.init).map(calls).reduce(0, +)
+            // Gauges are too coarse for a smaller difference.
+            guard !draft.hasMeasured(path), traffic.count == masters.count, most > 0, size > 2 * most else { return }
+            draft.setMeasured(path, text: QuantityUnit.plain.text(most), source: Self.refutedSizeSource) {
+                $0[keyPath: setting] = most
+            }
+        }
+        bound("server.bytesPerWrite", \.server.bytesPerWrite, assumed.write, calls: \.writes) { master in
+            master.traffic?.received ?? master.after.amount("instantaneous_input_kbps").map { $0 * 1024 }
+        }
+        bound("server.bytesPerReply", \.server.bytesPerReply, assumed.readReply, calls: \.reads) { master in
+            master.traffic?.sent ?? master.after.amount("instantaneous_output_kbps").map { $0 * 1024 }
+        }
     }
 
     // MARK: Differences between shards

@@ -33,13 +33,14 @@ struct CapacityCommand: ParsableCommand {
             margin (default 10%), and demand.leadTime the time for a delivery. With demand.prices, the cheapest option
             comes first.
 
-            --from measures the workload on a live cluster. It sends only read-only commands: INFO and LATENCY HISTOGRAM
-            twice, CONFIG GET, CLUSTER NODES, MEMORY MALLOC-STATS, and for a sample of random keys TYPE, MEMORY USAGE,
-            STRLEN, HLEN, LLEN, SCARD, ZCARD and DUMP. The minimal ACL is:
+            --from measures the workload on a live cluster. It sends only read-only commands: INFO, LATENCY HISTOGRAM,
+            CONFIG GET, CLUSTER NODES, CLIENT LIST, MEMORY MALLOC-STATS, and for a sample of random keys TYPE, MEMORY
+            USAGE, STRLEN, HLEN, LLEN, SCARD, ZCARD and DUMP. The minimal ACL is:
 
               ACL SETUSER rehearse on >PASSWORD ~* +cluster|nodes +info +config|get \\
                 +randomkey +select +type +memory|usage +memory|malloc-stats +strlen \\
-                +hlen +llen +scard +zcard +dump +latency|histogram +ping +hello +auth
+                +hlen +llen +scard +zcard +dump +latency|histogram +client|list \\
+                +ping +hello +auth
 
             DUMP measures how well values compress in a snapshot. It reads values of up to 16 KiB, at most 1 MB per
             master, and only their length is kept. Without +dump, snapshots are sized with no compression.

@@ -13,10 +13,23 @@ struct CapacityHeadline {
     /// The requested time in months from now; 0 is today.
     let months: Double
     /// The values in the user's files that a history replaces.
-    var replaced: [Environment.Provenance] = []
+    let replaced: [Environment.Provenance]
+    private let doubts: DoubtText
+    /// The undecided limits that the order leaves out, which may lie beyond the requested time.
+    private let unordered: DoubtText?
+
+    init(plan: CapacityPlan, months: Double, replaced: [Environment.Provenance] = [], unordered: DoubtText? = nil) {
+        self.plan = plan
+        self.months = months
+        self.replaced = replaced
+        self.unordered = unordered
+        doubts = DoubtText(plan: plan, undecided: UndecidedLimits(plan, months: months), months: months)
+    }
 
     private var demand: Demand { plan.model.demand }
-    private var reachedLimits: [LimitForecast] { plan.limits.byDate.filter { $0.isReached(within: months) } }
+    private var reachedLimits: [LimitForecast] {
+        plan.limits.byDate.filter { $0.isReached(within: months) && !doubts.undecided.names.contains($0.limit.name) }
+    }
     /// The worker resources that the verdict depends on, but whose size the input does not give.
     private var unknownResources: [CapacityPlan.Unknown] { plan.model.unknown(at: demand.largest(within: months)) }
     private var monthsText: String { "\(Digits.shortest(months, 1)) month\(months == 1 ? "" : "s")" }
@@ -44,7 +57,7 @@ struct CapacityHeadline {
     /// The first words of `text`, from which a page takes its colour.
     var outcome: CapacitySummary.Outcome {
         if reachedLimits.contains(where: { $0.limit.kind == .hard }) { return .doesNotFit }
-        if !unknownResources.isEmpty || missingWorkload != nil { return .unknown }
+        if !unknownResources.isEmpty || missingWorkload != nil || doubts.reason != nil { return .unknown }
         return reachedLimits.isEmpty ? .fits : .atRisk
     }
 
@@ -91,15 +104,17 @@ struct CapacityHeadline {
         return withChild.expected.value / 1e9 > demand.expectations.latency
     }
 
-    /// A sentence, with a leading space, if the latency target is met at one end of its range and missed at the other.
+    /// Sentences, with a leading space, on the assumptions behind the limits, unless the answer has them.
     private var rangeText: String {
-        let later = demand.largest(within: months)
-        let growth = (later.reads.value + later.writes.value) / (demand.reads.value + demand.writes.value)
-        guard let range = plan.limits.first(where: { $0.limit.name == .latency })?.factorInterval,
-            range.low < growth, growth < range.high
-        else { return "" }
-        return " The latency target may be met or missed: it holds up to between \(Phrase.factor(range.low)) and "
-            + "\(Phrase.factor(range.high)) times these requests."
+        var sentences: [String] = doubts.caveats
+        if let reason = doubts.reason {
+            if outcome == .doesNotFit || missingWorkload != nil {
+                sentences.append("Undecided, and left out of any order: \(reason).")
+            }
+        } else if let unordered, let reason = unordered.reason {
+            sentences.append("Undecided in \(Phrase.months(unordered.months)): \(reason).")
+        }
+        return sentences.map { " \($0)" }.joined()
     }
 
     private var answer: String {
@@ -115,6 +130,7 @@ struct CapacityHeadline {
                 ? " Today's peak exceeds no known limit." : ""
             return "UNKNOWN whether it fits: \(missing).\(today)" + (history == nil ? "" : firstLimitText)
         }
+        if let reason = doubts.reason { return "UNKNOWN whether it fits \(period): \(reason)." }
         if !unknownResources.isEmpty { return "UNKNOWN whether it fits: \(missingInputText)." + firstLimitText }
         if let first = reachedLimits.first {
             let when = months > 0 ? " within \(monthsText)" : ""
@@ -201,7 +217,7 @@ struct CapacityHeadline {
         guard reachedLimits.isEmpty else {
             return reachedLimits.map { condition($0.limit.name.rawValue, .failed, finding($0)) }
         }
-        if let missing = missingWorkload { return [condition("full", .undecided, missing)] }
+        if let missing = missingWorkload ?? doubts.reason { return [condition("full", .undecided, missing)] }
         guard unknownResources.isEmpty else { return [condition("full", .undecided, missingInputText)] }
         return [condition("full", .passed, "nothing is full." + assumptionsText)]
     }

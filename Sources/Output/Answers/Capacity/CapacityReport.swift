@@ -121,13 +121,9 @@ struct CapacityReport {
     private var threadNote: String? {
         let later = demand.largest(within: months)
         let isNear = plan.model.limits(later, .server).contains { $0.name == .thread && $0.ratio > 0.25 }
-        guard isNear, !plan.model.hasMeasuredThread else { return nil }
-        let cause =
-            demand.source(of: "server.turnTime") == nil
-            ? "the servers' speed was not measured (--from measures it)"
-            : "these servers lack the counters of Redis 7.2 for their event loop"
-        return "The throughput may be half or twice the estimate, because \(cause). The range of the latency limit "
-            + "also includes the variation between runs."
+        guard isNear, demand.server.turnTime == nil, !demand.isMeasured else { return nil }
+        return "The throughput may be half or twice the estimate, because the servers' speed was not measured "
+            + "(--from measures it)."
     }
 
     /// Names the commands that cause at least 10 % of the time for which requests wait.

@@ -47,16 +47,18 @@ package struct CapacityRequest {
         let plan = CapacityPlan(
             model, seed: UInt64(options.seed), runCount: options.runCount, months: months, isBrief: isBrief,
             shouldStop: options.shouldStop)
-        let headline = CapacityHeadline(plan: plan, months: months, replaced: valuesReplacedByHistory(in: model.demand))
-        let isDecided = headline.outcome != .unknown
+        let basis = OrderBasis(plan, months: months, shouldStop: options.shouldStop)
+        let headline = CapacityHeadline(
+            plan: plan, months: months, replaced: valuesReplacedByHistory(in: model.demand), unordered: basis.doubts)
+        let isDecided = headline.outcome != .unknown && basis.doubts == nil
         let study =
             loaded.isTooLargeToSimulate || !simulatesEvents ? nil : events(of: loaded.model, within: plan.limits)
         let purchase = Purchase.decide(
-            plan, months: months, isDecided: isDecided, events: study?.assessment, shouldStop: options.shouldStop
+            basis.plan, months: months, isDecided: isDecided, events: study?.assessment, shouldStop: options.shouldStop
         ) { words in
-            try read(adding: words, measured: measured).model
-        }
-        let sizing = purchase?.table(for: plan, months: months)
+            basis.applied(to: try read(adding: words, measured: measured).model)
+        }.map(basis.confirmed)
+        let sizing = purchase?.table(for: basis.plan, months: months)
         if purchase == nil { input.host.report("warning: no sizes: the workload is empty") }
         let report = CapacityReport(
             headline: headline, sizing: sizing, purchase: purchase, modelPath: input.arguments,
@@ -74,7 +76,7 @@ package struct CapacityRequest {
         result.cache = CacheText(model, limits: plan.limits, months: months)?.summary
         let order = purchase.map {
             OrderText(
-                purchase: $0, plan: plan, months: months, isDecided: isDecided,
+                purchase: $0, plan: basis.plan, months: months, isDecided: isDecided,
                 start: model.demand.asOf ?? loaded.today,
                 failingEvents: report.failingEvents ?? [], breakingPoints: report.eventLimits)
         }

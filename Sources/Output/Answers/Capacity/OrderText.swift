@@ -168,11 +168,16 @@ struct OrderText {
                 + "and one server answers them, however many shards there are. "
                 + "Cache that key in the clients, or split it."
         }
+        if let hot = demand.dominantShard(in: plan.model.model), isOfLoad {
+            return "More shards may not help: one master gets \(Phrase.use(hot.fraction)) of the requests, perhaps for "
+                + "one key or hash tag. If so, split that key. If they go to many slots, add --set demand.hotKey=0% "
+                + "for an order."
+        }
         let remedy: String =
             switch limit.name {
             case .latency: "Look at slow commands, at the storage and appendfsync, or at the target itself."
             case .slowCommand: "Shorten that command, or raise cluster-node-timeout above its time."
-            case .storageBandwidth, .storageCommits: "Use faster storage, or a disk for each server."
+            case .storageBandwidth, .storageCommits, .storageStalls: "Use faster storage, or a disk for each server."
             case .volume, .disk: "Let the server rewrite its AOF."
             default: "Remove the cause, or split the workload."
             }

@@ -42,7 +42,10 @@ extension LoadedModel {
 
 extension LimitUse {
     /// "the volume of redis-0 needs 2.00Gi of 1.00Gi"
-    var shortage: String { "the \(subject) needs \(unit.inResults.text(use)) of \(unit.inResults.text(capacity))" }
+    var shortage: String {
+        if name == .storageStalls { return "the \(subject) takes more than 2 s" }
+        return "the \(subject) needs \(unit.inResults.text(use)) of \(unit.inResults.text(capacity))"
+    }
 
     /// "the volume of redis-0 is full". A server's state in parentheses, such as a resync, is left out, because another
     /// state may have the peak by the time that the limit is reached.

@@ -28,7 +28,7 @@ enum SimulatorLimitations {
             + "busyNeighbours affects the limits, but not the latencies.",
         "Hot keys within a shard: writes are assumed to be spread evenly. Hot keys would cause less copy-on-write "
             + "during a fork.",
-        "Lua, Pub/Sub, client-side caching and TLS. Streams and modules' types count only with their measured bytes.",
+        "Lua, Pub/Sub and client-side caching. Streams and modules' types count only with their measured bytes.",
         "Fragmentation that grows over months: the ratio is constant.",
         "The page cache and socket buffers of the kernel, which count against a container's limit but can be reclaimed "
             + "or are small.",

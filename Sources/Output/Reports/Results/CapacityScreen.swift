@@ -95,8 +95,10 @@ struct CapacityScreen {
         if order.months ?? 0 > 0, order.leadTime == 0 { clauses.append("no time for a delivery (demand.leadTime)") }
         if order.months ?? 0 > 0, result.history != nil { clauses.append("the early end of the history's forecast") }
         let thread: CapacityLimit? = result.limits.first { $0.name == "cpu.thread" }
-        if let factor = thread?.factor, let low = thread?.interval?.low, factor < 4, low < 0.6 * factor {
-            clauses.append("a server speed that may be off by a factor of 2 (--from measures it)")
+        if let factor = thread?.factor, let low = thread?.interval?.low, factor < 4, low > 0, low < 0.6 * factor {
+            clauses.append(
+                "a server speed that may be off by a factor of \(Digits.shortest(factor / low, 1)) (--from measures it)"
+            )
         }
         return "The order assumes \(Phrase.list(clauses))."
             + (option.holdsWithoutZone == false ? " It does not cover the loss of a zone." : "")
