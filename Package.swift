@@ -11,7 +11,9 @@ let layers: [String: [String]] = [
         "Randomness", "Indirection", "Parallelism", "DiscreteEvent", "Statistics", "Quantities", "JSON",
         "Wording", "OperatingSystem",
     ],
-    "Domain": ["RedisCluster", "Kubernetes", "SystemModel", "Survival", "Rollouts", "Runbook", "Recording"],
+    "Domain": [
+        "RedisCluster", "Kubernetes", "SystemModel", "Survival", "Rollouts", "Runbook", "Recording", "LogLines",
+    ],
     "Input": [
         "SavedText", "ContainerScripts", "InputFields", "RedisText", "Manifests", "Settings", "ModelSources",
         "PodAnalysis", "ModelFile", "Scenarios", "Patching", "HelmCharts",
@@ -19,7 +21,7 @@ let layers: [String: [String]] = [
     "Simulation": ["ClusterModel", "Clients", "Experiments", "LoadSimulator", "RolloutSimulation"],
     "Analysis": [
         "Assessment", "Availability", "Studies", "Planning", "Findings", "Capacity", "Dataset", "Design", "Replay",
-        "Alternatives", "FieldChanges", "Sizing",
+        "Alternatives", "FieldChanges", "Sizing", "LogIncidents",
     ],
     "Output": [
         "Results", "Requests", "SceneCapture", "PatchFolders", "DesignFolders", "SafeChanges", "Answers", "Reports",
@@ -319,6 +321,10 @@ let package = Package(
                 "Statistics",
                 "Survival", "SystemModel",
             ]),
+        // Recognises the lines of servers' logs, in a stream of any size. Imports nothing.
+        optimised("LogLines"),
+        // Finds the incidents in those lines, with their causes and downtimes.
+        module("LogIncidents", ["LogLines", "SavedText", "Wording"]),
         // Bytes in, values out: RESP2 and RESP3. No I/O.
         optimised("RESP"),
         // One connection to one server: sockets by Dispatch, TLS, AUTH, timeouts.
@@ -356,7 +362,7 @@ let package = Package(
             "Lab",
             [
                 "DiscreteEvent", "LiveCluster", "OperatingSystem", "Quantities", "RESP", "Randomness", "Recording",
-                "RedisClient", "RedisCluster", "RequestTap", "SystemModel",
+                "LogLines", "RedisClient", "RedisCluster", "RequestTap", "SystemModel",
             ]),
         // Sizing's formulas, checked on a lab's servers.
         module(
@@ -419,8 +425,7 @@ let package = Package(
                 "OperatingSystem", "Parallelism", "PatchFolders", "Patching", "Planning", "Quantities", "Randomness",
                 "Recording", "RedisCluster", "Replay", "Requests", "Results", "RolloutSimulation", "Rollouts",
                 "Runbook", "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Settings", "Sizing", "Statistics",
-                "Studies",
-                "Survival", "SystemModel", "Wording",
+                "LogIncidents", "LogLines", "Studies", "Survival", "SystemModel", "Wording",
             ]),
         // Renders results as pages, terminal text and data. It imports no simulation module.
         module(
@@ -455,7 +460,7 @@ let package = Package(
                 "ModelFile", "ModelSources", "OperatingSystem", "PatchFolders", "Planning", "Quantities", "Recording",
                 "RedisClient", "RedisCluster", "RedisText", "Replay", "Reports", "Requests", "Results", "Runbook",
                 "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Settings", "Statistics", "StatusServer",
-                "Survival", "SystemModel", "Watch", "Wording",
+                "COpenSSL", "LogIncidents", "LogLines", "Survival", "SystemModel", "Watch", "Wording",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ]),
         .executableTarget(
@@ -495,6 +500,7 @@ let package = Package(
         tests(
             "ClusterModelTests", ["Experiments", "Scenarios"],
             resources: [.copy("Truth")]),
+        tests("LogTests", ["LogIncidents"]),
         tests("RESPTests", ["RESP"]),
         tests("RedisClientTests", ["RedisClient"]),
         tests("RecordingTests", ["Recording"]),

@@ -94,7 +94,7 @@ package struct ClusterInput: Sendable {
     /// - Parameter texts: contents to use in place of the files at these paths.
     package func read(with texts: [String: String] = [:], patch: ModelPatch? = nil) throws(ModelError) -> LoadedModel {
         var input = forReader
-        input.files.edited = texts
+        input.files.edited.merge(texts) { _, new in new }
         input.patch = patch
         return try AlternativeReader.read(input, with: draft()).withDataset
     }

@@ -1,5 +1,6 @@
 import Answers
 import ArgumentParser
+import FoundationEssentials
 import Kubernetes
 import ModelFile
 import RedisText
@@ -85,7 +86,9 @@ struct CheckCommand: ParsableCommand {
         let access = [cli.options().map { "\($0) " }.joined(), cli.loginLine ?? ""]
         let directives = Set(ServerReport.directiveNames + TunableDirectives.names).sorted()
         let questions = [ServerReport.infoFields, directives].map { $0.joined(separator: " ") }
-        let running = (0..<model.shape.nodes).filter { model.servers[$0].health.value != .down }
+        // The logs of the servers that are down matter too.
+        let wantsAll: Bool = ProcessInfo.processInfo.environment["REHEARSE_ALL_SERVERS"] != nil
+        let running = (0..<model.shape.nodes).filter { wantsAll || model.servers[$0].health.value != .down }
         return [roster.namespace] + access + questions
             + running.map { server in
                 let kind = roster.set(of: server).controller == .deployment ? "deploy/" : ""

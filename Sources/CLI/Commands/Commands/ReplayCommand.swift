@@ -2,6 +2,7 @@ import Answers
 import ArgumentParser
 import Recording
 import Replay
+import Results
 import SceneCapture
 import Wording
 
@@ -9,11 +10,17 @@ import Wording
 struct ReplayCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replay",
-        abstract: "Check whether recordings match the simulation.",
+        abstract: "Explain incidents from logs, or check recordings.",
         discussion: """
             Simulates each recording's topology, configuration and faults many times, with the latencies from a model's
             environment. The simulation is observed in the same way as the real cluster, and the events and their timing
             are compared. If the model differs from the recorded cluster, the differences are listed first.
+
+            Given the servers' logs, it lists their incidents and explains the worst. CLUSTER NODES, a dump and kubectl
+            get events add names, causes and the best fix. See rehearse man incidents.
+
+              rehearse replay *.log cluster.yaml nodes.txt
+              kubectl rehearse replay -n NAMESPACE --since 12h
 
             EXIT STATUS
               0    the recordings match the simulation
@@ -30,7 +37,8 @@ struct ReplayCommand: ParsableCommand {
     @Argument(
         help: ArgumentHelp(
             """
-            Recordings, or directories of them (*.jsonl). Add a model directory as the last argument to use its \
+            Logs (- is standard input), recordings (*.jsonl), or directories of them. \
+            Add a model directory as the last argument to use its \
             environment, and to check it against the cluster. \
             (default: \(ReplayCommand.defaultModel) if it exists, otherwise built-in estimates)
             """,
@@ -73,6 +81,7 @@ struct ReplayCommand: ParsableCommand {
     }
 
     func run() throws {
+        if let logs = try LogArguments.request(paths, overrides: overrides) { return try explain(logs) }
         var inputs = try ReplayInputs(paths, overrides: overrides)
         if gate.condition != nil, inputs.drift == nil {
             throw ValidationError("--fail-on drift needs a model: add its directory after the recordings")
@@ -102,6 +111,21 @@ struct ReplayCommand: ParsableCommand {
             throw ExitCode(Interruption.exitStatus)
         }
         try gate.finish(result, comparison.judgement.verdict)
+    }
+
+    private func explain(_ logs: LogRequest) throws {
+        if gate.condition != nil, logs.cluster == nil {
+            throw ValidationError("--fail-on drift needs a model: add it after the logs")
+        }
+        InvariantFailure.install(context: "It happened in a replay of logs with --seed \(random.seed).")
+        Interruption.install()
+        let options = ReplayOptions(
+            runCount: runCount ?? Judgement.sufficientRuns(recordings: 1), seed: UInt64(random.seed),
+            jobs: threads.count, shouldStop: { Interruption.isRequested })
+        let result: ReplayResult = gate.applied(to: try logs.answer(options))
+        try output.emit(result)
+        if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }
+        try gate.finish(result, ReplayVerdict(rawValue: result.verdict.rawValue) ?? .tooLittleData)
     }
 
     /// `scene` is the animation for the report; nil if there are several recordings.

@@ -3,6 +3,7 @@ import FoundationEssentials
 /// The user guides under docs/, which are also pages of the manual.
 enum Guide: String, CaseIterable {
     case models, scenarios, verdicts, availability, results, recordings, watch, accuracy, fixes, operators
+    case incidents
     case clouds, capacity, load, design, tutorial, install, helm, validate, glossary, settings, apply
     case liveCluster = "live-cluster"
     case nodeTimeout = "node-timeout"
@@ -20,6 +21,7 @@ enum Guide: String, CaseIterable {
     var section: Int {
         switch self {
         case .models, .results, .recordings, .settings: 5
+        case .incidents: 7
         case .scenarios, .availability, .watch, .capacity, .apply, .clients, .whatIf: 1
         case .cache, .gitops, .workers, .passwords, .measuring, .history: 7
         case .verdicts, .accuracy, .pullRequests, .changes, .fixes, .operators, .clouds, .design, .load: 7
@@ -61,6 +63,7 @@ enum Guide: String, CaseIterable {
         case .availability: "a year of failures and maintenance, SLOs, and the failback job"
         case .results: "results, their JSON format, and exit statuses"
         case .recordings: "recordings of real clusters, and how they are compared with the simulation"
+        case .incidents: "explain an incident from the servers' logs"
         case .watch: "monitor a cluster and record its incidents"
         case .accuracy: "validation and limitations of the simulation"
         }

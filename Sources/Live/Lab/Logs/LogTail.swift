@@ -28,27 +28,9 @@ struct LogTail {
             unparsed += chunk[..<count]
         }
         guard let end = unparsed.lastIndex(of: UInt8(ascii: "\n")) else { return [] }
-        var events: [LogEvent] = []
-        for line in unparsed[..<end].split(separator: UInt8(ascii: "\n")) where LogTail.mayBeRelevant(line) {
-            if let event = LogEvent(line: Substring(decoding: line, as: UTF8.self)) { events.append(event) }
-        }
+        let events: [LogEvent] = unparsed[..<end].split(separator: UInt8(ascii: "\n")).compactMap(LogEvent.init(bytes:))
         unparsed.removeSubrange(...end)
         return events
-    }
-
-    /// A quick filter for debug-level logs, which have a line for every packet and every gossip entry. The sixth word
-    /// of a line is its level, which is `.` for debug. The only debug messages that matter begin with asterisks, such
-    /// as `*** NODE ... possibly failing`.
-    private static func mayBeRelevant(_ line: ArraySlice<UInt8>) -> Bool {
-        var blanks = 0
-        for position in line.indices.dropLast(2) where line[position] == UInt8(ascii: " ") {
-            blanks += 1
-            guard blanks == 5 else { continue }
-            let isDebug = line[position + 1] == UInt8(ascii: ".")
-            let message = line.dropFirst(position + 3 - line.startIndex)
-            return !isDebug || message.first == UInt8(ascii: "*")
-        }
-        return false
     }
 
     /// The end of a log, for messages.

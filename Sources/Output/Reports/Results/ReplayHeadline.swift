@@ -120,7 +120,7 @@ extension ReplayResult {
 }
 
 /// A time in tenths of a second, or in whole ms if it is below a second.
-private struct BriefTime {
+struct BriefTime {
     private let milliseconds: Double
 
     init(_ milliseconds: Double) { self.milliseconds = milliseconds }

@@ -13,7 +13,7 @@ package enum ReportBuilder {
 
     /// One report for each result, in order. A `replay` result serves as the validation of the other results.
     package static func reports(of results: [ResultFile]) -> [Report] {
-        let replays = results.compactMap { $0.result as? ReplayResult }
+        let replays = results.compactMap { $0.result as? ReplayResult }.filter { $0.logs == nil }
         let statements = replays.map { ReplayPage(result: $0, room: .file).statement }
         return results.map { file in
             var report = file.result.report(in: .file)

@@ -95,7 +95,10 @@ extension TimelineResult: Reportable {
 
 extension ReplayResult: Reportable {
     package func report(in room: Report.Room) -> Report {
-        ReplayPage(result: self, room: room).report.headed(by: ReplayDashboard(result: self).dashboard, in: room)
+        if let logs {
+            return IncidentPage(result: self, logs: logs, room: room).report.interrupted(if: !complete, in: room)
+        }
+        return ReplayPage(result: self, room: room).report.headed(by: ReplayDashboard(result: self).dashboard, in: room)
             .interrupted(if: !complete, in: room)
     }
 }

@@ -231,6 +231,8 @@ package struct ReplayResult: CommandResult {
     package var bands: [Band]
     /// The timeline of a single recording; nil for several.
     package var scene: Timeline?
+    /// Set if the input was servers' logs. Each entry of `recordings` is then an incident, in order of time.
+    @OmittedIfNil package var logs: LogSummary?
     /// The differences between the model and the cluster; nil if no model was named.
     @OmittedIfNil package var modelCheck: ModelCheck?
     /// The result of `--fail-on`, if it was given.

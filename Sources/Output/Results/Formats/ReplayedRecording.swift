@@ -196,6 +196,8 @@ package struct ReplayedRecording: Codable, Sendable {
     package var stages: [Stage]
     /// The changes of state that each server saw.
     package var transitions: [Transition]
+    /// The incident, if the entry comes from servers' logs.
+    @OmittedIfNil package var incident: LoggedIncident?
 
     package init(
         path: String, engine: String, masters: Int, nodes: [String], nodeTimeout: Int,

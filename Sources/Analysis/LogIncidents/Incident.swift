@@ -1,0 +1,72 @@
+package import LogLines
+
+/// Faults that overlap in time, and their effect on the cluster.
+package struct Incident {
+    /// Why no replica took over, or not at once.
+    package enum Obstacle: String { case staleReplica, lostQuorum, noVotes, replicaDown, backInTime, unknown }
+
+    /// Those of masters come first.
+    package var faults: [LoggedFault] = []
+    package var periods: [DownPeriod] = []
+    package var cause: LoggedCause = .unknown
+    package var evidence: [LogEntry] = []
+    package var obstacle: Obstacle?
+    /// The time that its lines cover, without the return of a server that was replaced.
+    package var span: ClosedRange<Int>
+    /// The periods of cluster_state:fail, of servers that were not hit.
+    var states: [FailedState] = []
+
+    package var downtime: LoggedDowntime { LoggedDowntime(periods) }
+
+    package var start: Moment {
+        periods.map(\.start).min { $0.likely < $1.likely } ?? faults.first?.start ?? Moment(span.lowerBound)
+    }
+
+    /// When writes resumed; nil if they never stopped.
+    package var end: Moment? {
+        guard let last = periods.map(\.end).max(by: { $0.latest < $1.latest }) else { return nil }
+        let earliest: Int = periods.map(\.end.earliest).reduce(last.earliest, max)
+        guard downtime.hasEnded else { return Moment(earliest, .unknown) }
+        return Moment(earliest, last.latest, last.basis, likely: periods.map(\.end.likely).max())
+    }
+
+    /// Orders incidents from harmless to worst. An unknown detection time counts as the default node timeout.
+    package var severity: Int {
+        guard !periods.isEmpty else { return cause == .resyncLoop ? -1 : -2 }
+        let wasDetected: Bool =
+            !states.isEmpty || faults.contains { $0.outage.has(.failed) && $0.outage.role == .master }
+        guard wasDetected, periods.contains(where: \.isCertain) else { return downtime.likely }
+        return downtime.likely + (start.basis == .unknown ? 15_000 : 0) + (downtime.hasEnded ? 0 : 60_000)
+    }
+}
+
+/// A period in which one server had cluster_state:fail.
+struct FailedState {
+    let start: LogEntry
+    let end: LogEntry?
+    /// The end, or the server's last line.
+    let until: Int
+    let isMinority: Bool
+
+    /// A master that is demoted may have lost its slots long before.
+    var stopsWrites: Bool { start.role == .master && end?.role == .master && end?.kind == .stateOk }
+
+    static func all(in log: ServerLog) -> [FailedState] {
+        log.entries.indices.filter { log.entries[$0].kind == .stateFail }.compactMap { index in
+            let start: LogEntry = log.entries[index]
+            let end: LogEntry? = log.entries[index...].until(.started).first(.stateOk)
+            let until: Int = end?.time ?? log.periods.first { $0.contains(start.time) }?.upperBound ?? start.time
+            let recent: ArraySlice<LogEntry> = log.entries(from: start.time - 300, to: start.time)
+            if recent.first(.failed, .failReceived) == nil {
+                // The state flickers while a server joins or changes its role.
+                let hasJustJoined: Bool =
+                    log.entries(from: start.time - 3000, to: start.time).first(.ownAddress, .newID) != nil
+                let wasDemoted: Bool =
+                    start.role == .replica
+                    && log.entries(from: start.time - 30_000, to: start.time).first(.follows) != nil
+                if hasJustJoined || wasDemoted || (end != nil && until - start.time < 500) { return nil }
+            }
+            return FailedState(start: start, end: end, until: until, isMinority: log.isMinority(start))
+        }
+    }
+}

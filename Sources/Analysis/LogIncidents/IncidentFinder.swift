@@ -1,0 +1,184 @@
+import LogLines
+
+/// Finds the incidents in a cluster's logs. A missing line is never evidence that something did not happen.
+package struct IncidentFinder {
+    /// In order of time.
+    package private(set) var incidents: [Incident] = []
+    /// The node timeouts that fit the logged times from a fault to FAIL, in ms.
+    package let reckonedTimeout: ClosedRange<Int>?
+    /// The node timeouts that date a fault without a logged beginning.
+    package let timeout: ClosedRange<Int>?
+    private let logs: ClusterLogs
+    private let masters: Int
+    private let faults: [LoggedFault]
+
+    /// A master that was in the minority waits up to this long before it takes writes (CLUSTER_MAX_REJOIN_DELAY).
+    private static let rejoinDelay: Int = 5000
+
+    package init(_ logs: ClusterLogs, events: [PodEvent] = [], nodeTimeout: Int? = nil, masters: Int = 3) {
+        self.logs = logs
+        self.masters = masters
+        let outages: [Outage] = OutageMatcher.outages(in: logs)
+        let detections: [Int] = outages.compactMap { outage in
+            guard outage.has(.refused, .exit), let exit = outage.earliest(.exit, .linkLost),
+                let failed = outage[.failed],
+                failed.time > exit.time + 500
+            else { return nil }
+            return failed.time - exit.time
+        }.sorted()
+        reckonedTimeout = detections.first.map { ($0 - 500) / 2...detections[(detections.count - 1) / 2] + 100 }
+        var timeout: ClosedRange<Int>? = reckonedTimeout
+        if let nodeTimeout, timeout?.contains(nodeTimeout) != false { timeout = nodeTimeout...nodeTimeout }
+        self.timeout = timeout
+        faults = outages.map { LoggedFault($0, in: logs, timeout: timeout, events: events) }
+        incidents = (groups.map(explained) + resyncLoops).sorted { $0.start.likely < $1.start.likely }
+    }
+
+    private var groups: [Incident] {
+        var parts: [Incident] = faults.map { fault in
+            let first: Int = min(fault.start.latest, fault.outage.time)
+            let last: Int = fault.outage.role == .master ? fault.end.earliest : fault.outage.time
+            return Incident(faults: [fault], span: first...max(first, last))
+        }
+        let byServer: [Int?: [LoggedFault]] = Dictionary(
+            grouping: faults.filter { $0.cause == .cut }, by: \.outage.victim.server)
+        for state in logs.servers.flatMap(FailedState.all) {
+            let isReplaced: Bool = byServer[state.start.server, default: []].contains {
+                $0.evidence.first?.time == state.start.time && !state.stopsWrites
+            }
+            if isReplaced { continue }
+            // A log that was cut short says nothing about the time after another server's recovery.
+            let recovery: LogEntry? = logs.entries.during(state.start.time, state.until).first(.stateOk)
+            let last: Int = state.stopsWrites ? state.until : recovery?.time ?? state.until
+            parts.append(Incident(span: state.start.time...last, states: [state]))
+        }
+        return Self.joined(parts, within: 300)
+    }
+
+    private static func joined(_ parts: [Incident], within gap: Int) -> [Incident] {
+        var groups: [Incident] = []
+        for part in parts.sorted(by: { $0.span.lowerBound < $1.span.lowerBound }) {
+            guard let span = groups.last?.span, part.span.lowerBound <= span.upperBound + gap else {
+                groups.append(part)
+                continue
+            }
+            let last: Int = groups.count - 1
+            groups[last].span = span.lowerBound...max(span.upperBound, part.span.upperBound)
+            groups[last].faults += part.faults
+            groups[last].states += part.states
+            groups[last].evidence += part.evidence
+        }
+        return groups
+    }
+
+    private func explained(_ group: Incident) -> Incident {
+        var incident: Incident = group
+        let ofMasters: [LoggedFault] = group.faults.filter { $0.outage.role == .master }
+        incident.faults = ofMasters + group.faults.filter { $0.outage.role != .master }
+        // If the cluster recovers without a server of unknown role, that server added no downtime.
+        let hasRecovered: Bool = !ofMasters.isEmpty && group.states.contains { $0.end != nil }
+        incident.periods = (hasRecovered ? ofMasters : incident.faults).compactMap(\.period)
+        incident.cause = incident.faults.first?.cause ?? .unknown
+        incident.evidence = incident.faults.first?.evidence ?? group.states.prefix(1).map(\.start)
+        // FAIL needs a majority, so one that follows soon shows that only this server's side lacked it.
+        let minority: [FailedState] = group.states.filter { state in
+            let nearby = logs.entries.during(
+                state.start.time - 15_000, min(state.until - Self.rejoinDelay, state.start.time + 15_000))
+            let hasMajority: Bool = nearby.all(.failed, .vote, .electionWon).contains { entry in
+                !group.states.contains { $0.isMinority && $0.start.server == entry.server }
+            }
+            return state.isMinority && !hasMajority
+        }
+        if let first = minority.first {
+            let isShared: Bool = minority.count > 1 && minority.contains { $0.start.role == .master }
+            if ofMasters.count > 1 || isShared {
+                (incident.cause, incident.obstacle) = (.lostQuorum, .lostQuorum)
+            } else if ofMasters.isEmpty {
+                incident.cause = .minority
+            } else if ofMasters[0].endsProcess {
+                incident.obstacle = .lostQuorum
+            }
+            incident.evidence = ofMasters.prefix(3).compactMap(\.evidence.first) + [first.start]
+        }
+        addStates(to: &incident, minority: minority)
+        if incident.obstacle == nil { addObstacle(to: &incident) }
+        return incident
+    }
+
+    /// Adds the time in which the other masters refused writes.
+    private func addStates(to incident: inout Incident, minority: [FailedState]) {
+        guard let first = incident.states.first else { return }
+        let outages: [Outage] = incident.faults.map(\.outage).filter { $0.role == .master }
+        let stopped: [FailedState] = incident.states.filter(\.stopsWrites)
+        incident.periods += stopped.map { DownPeriod(start: Moment($0.start.time), end: Moment($0.until)) }
+        if !outages.isEmpty, minority.isEmpty, outages.allSatisfy({ $0.has(.promotion, .recovers) }) { return }
+
+        var period = DownPeriod(start: Moment(first.start.time), end: Moment(incident.span.upperBound, .unknown))
+        if outages.isEmpty { period.start = Moment(detectedAt: first.start.time, timeout: timeout) }
+        period.isCertain = !outages.isEmpty || !stopped.isEmpty || incident.cause == .lostQuorum
+        if let last = incident.states.compactMap(\.end?.time).max() {
+            // Each master recovers by itself, so those without a log may have been later.
+            let seen: Int = Set(stopped.map(\.start.server)).count + outages.count { $0.has(.serves, .promotion) }
+            let spread: Int = minority.isEmpty ? (timeout?.upperBound ?? 15_000) / 2 + 500 : Self.rejoinDelay + 500
+            let known: Int? = stopped.map(\.until).max()
+            period.end = Moment(known ?? last - spread, last + spread, .inferred, likely: known ?? last)
+            if let known, seen >= masters { period.end = Moment(known) }
+            for index in incident.periods.indices where incident.periods[index].end.basis == .unknown {
+                incident.periods[index].end = period.end
+            }
+        }
+        incident.periods.append(period)
+    }
+
+    private func addObstacle(to incident: inout Incident) {
+        let masters: [LoggedFault] = incident.faults.filter { $0.outage.role == .master && $0.cause != .manualFailover }
+        if let line = masters.compactMap({ $0.outage[.tooStale] ?? $0.outage[.expired] }).first {
+            incident.obstacle = line.kind == .tooStale ? .staleReplica : .noVotes
+            incident.evidence.append(line)
+            return
+        }
+        guard let outage = masters.map(\.outage).first(where: { !$0.has(.promotion, .recovers, .demotion, .rejoins) })
+        else { return }
+        func isLostReplica(_ fault: LoggedFault) -> Bool {
+            guard let lost = fault.outage[.replicaLost], lost.server == outage.victim.server else { return false }
+            return lost.time <= outage.time && fault.outage.comeback?.time ?? .max > outage.time
+        }
+        if outage.has(.failed), !outage.has(.election), let line = faults.last(where: isLostReplica)?.outage[.failed] {
+            incident.obstacle = .replicaDown
+            incident.evidence.append(line)
+        } else if !outage.has(.failed), outage.has(.linkLost), outage.has(.reconnected), incident.states.isEmpty {
+            incident.obstacle = .backInTime
+        } else {
+            incident.obstacle = .unknown
+        }
+    }
+
+    /// Three or more full resyncs, or overflows of a replica's buffer, without a restart or a failover between them.
+    private var resyncLoops: [Incident] {
+        var loops: [Incident] = []
+        for log in logs.servers where !log.isMixed {
+            var series: [[LogEntry]] = [[]]
+            var deadline: Int = .max
+            for entry in log.entries[...].all(
+                .fullResync, .bufferOverflow, .synchronised, .refused, .started, .follows, .moved)
+            {
+                switch entry.kind {
+                case .synchronised: deadline = min(deadline, entry.time + 60_000)
+                case .fullResync, .bufferOverflow:
+                    if entry.time > deadline { series.append([]) }
+                    // A master drops all its replicas at the same moment.
+                    if series[series.count - 1].last?.time ?? .min < entry.time - 200 {
+                        series[series.count - 1].append(entry)
+                    }
+                    deadline = entry.time + 1_800_000
+                default: deadline = .min
+                }
+            }
+            for lines in series where lines.count >= 3 {
+                loops.append(
+                    Incident(cause: .resyncLoop, evidence: lines, span: lines[0].time...lines[lines.count - 1].time))
+            }
+        }
+        return Self.joined(loops, within: 0)
+    }
+}

@@ -1,0 +1,157 @@
+package import LogLines
+
+package enum LoggedCause: String {
+    case shutdown, crash, killed, hang, cut, slowDisk, manualFailover, lostQuorum, resyncLoop
+    /// The process ended, by a shutdown, a crash or a kill.
+    case processEnded
+    case hangOrCut
+    /// A server did not reach most masters: either it was cut off, or they were down.
+    case minority
+    case unknown
+}
+
+/// An outage with its cause and its times.
+package struct LoggedFault {
+    package let outage: Outage
+    package private(set) var cause: LoggedCause = .unknown
+    package private(set) var evidence: [LogEntry] = []
+    package private(set) var event: PodEvent?
+    package private(set) var start: Moment
+    /// When its shard had a master again.
+    package private(set) var end: Moment
+
+    /// A shutdown pauses writes until the replicas' next acknowledgement, which takes up to a second, and then saves.
+    private static let usualShutdown: Int = 1200
+    /// A master that has started refuses writes for this long (CLUSTER_WRITABLE_DELAY).
+    private static let writableDelay: Int = 2000
+    private static let defaultTimeout: Int = 15_000
+
+    init(_ outage: Outage, in logs: ClusterLogs, timeout: ClosedRange<Int>?, events: [PodEvent]) {
+        self.outage = outage
+        start = Moment(outage.time, .unknown)
+        end = start
+        let own: ServerLog? = outage.victim.server.map { logs.servers[$0] }
+        let name: String? = logs.name(of: outage.victim)
+        event = PodEvent.explaining(outage, in: own, among: events.filter { $0.pod == name })
+        if let stop = outage.earliest(.shutdown, .crash), outage.isBeforeDetection(stop) {
+            (cause, evidence, start) = (stop.kind == .crash ? .crash : .shutdown, [stop], Moment(stop.time))
+        } else if let command = outage[.command], command.time == outage.time {
+            (cause, evidence, start) = (.manualFailover, [command], Moment(command.time))
+        } else if let sign = outage.earliest(.refused, .restart, .moved, .replicaLost), outage.isBeforeDetection(sign),
+            sign.kind != .replicaLost || outage.has(.restart)
+        {
+            explainExit(sign, own: own)
+        } else {
+            explainSilence(own: own, timeout: timeout)
+        }
+        end = findEnd()
+    }
+
+    /// Nil for a replica.
+    package var period: DownPeriod? {
+        guard outage.role != .replica else { return nil }
+        return DownPeriod(start: start, end: end, isCertain: outage.role == .master)
+    }
+
+    /// When the process ended, or else the start. The peers' detection begins then.
+    package var origin: Moment {
+        guard let exit = outage.earliest(.exit, .linkLost), endsProcess, !outage.has(.linkStillOpen) else {
+            return start
+        }
+        return Moment(exit.time)
+    }
+
+    package var endsProcess: Bool { [.shutdown, .crash, .killed, .processEnded].contains(cause) }
+
+    private mutating func explainExit(_ sign: LogEntry, own: ServerLog?) {
+        let lost: LogEntry? = outage.has(.linkStillOpen) ? nil : outage.earliest(.linkLost, .replicaLost)
+        cause = .processEnded
+        evidence = [lost, sign.kind == .replicaLost ? nil : sign].compactMap(\.self)
+        // Only one file that spans the restart shows that the old process logged no shutdown.
+        if let restart = outage[.restart], let own, let last = own.entries(from: .min, to: restart.time - 1).last,
+            last.file == restart.file
+        {
+            cause = last.kind == .exit ? .shutdown : .killed
+            if sign.kind != .started { evidence.append(restart) }
+        }
+        if event?.kind == .outOfMemory { cause = .killed }
+        if cause == .processEnded, event?.kind.stopsPod == true { cause = .shutdown }
+        guard let lastSeen = lost ?? outage[.lastContact] else {
+            start = Moment(outage.time, .unknown)
+            if let time = event?.time, event?.kind == .stopped { start = Moment(time, outage.time, .inferred) }
+            return
+        }
+        let latest: Int = lost?.time ?? sign.time
+        if cause == .killed {
+            start = Moment(lastSeen.time, latest, lost == nil ? .inferred : .observed)
+            return
+        }
+        let signal: Int? = event?.kind.stopsPod == true ? event?.time : nil
+        let isProbablyShutdown: Bool = cause == .shutdown || outage.has(.moved)
+        start = Moment(
+            signal ?? lastSeen.time - Self.usualShutdown, latest, .inferred,
+            likely: isProbablyShutdown ? latest - 500 : latest)
+        // A server that fails its liveness probe may have hung for any time.
+        if event?.kind == .livenessProbe { start = Moment(latest, .unknown) }
+    }
+
+    private mutating func explainSilence(own: ServerLog?, timeout: ClosedRange<Int>?) {
+        if let failed = outage[.failed] { start = Moment(detectedAt: failed.time, timeout: timeout) }
+        evidence = [outage.earliest(.failed, .election, .demotion), outage[.replicaLost]].compactMap(\.self)
+        if let link = outage[.linkStillOpen], outage.has(.failed) {
+            cause = .hangOrCut
+            evidence.append(link)
+        }
+        guard let own else { return }
+        let longest: Int = timeout?.upperBound ?? Self.defaultTimeout
+        let since: Int = outage.time - 2 * longest - 500
+        let back: Int = outage.comeback?.time ?? outage.time + 2 * longest
+        let lines: ArraySlice<LogEntry> = own.entries(from: outage.has(.failed) ? since : .min, to: back - 1000)
+        // A server that is cut off goes on running, and soon misses the other masters.
+        if let state = lines.last(.stateFail, .stateOk), state.kind == .stateFail, own.isMinority(state) {
+            cause = .cut
+            evidence = [state] + evidence.prefix(1)
+            if !outage.has(.failed) { start = Moment(detectedAt: state.time, timeout: timeout) }
+            return
+        }
+        guard outage.has(.failed) else { return }
+        if let warning = lines.last, warning.kind == .slowDisk, warning.time <= start.latest {
+            (cause, evidence, start) = (.slowDisk, [warning] + evidence.prefix(1), Moment(warning.time))
+        } else if !outage.has(.restart), let woken = own.entries(from: outage.time).first, outage.comeback != nil,
+            own.covers(outage.time - longest * 3 / 4, woken.time), abs(woken.time - back) < 1000
+        {
+            cause = back - outage.time > longest / 2 ? .hang : .hangOrCut
+            evidence = evidence.prefix(1) + [woken]
+        }
+    }
+
+    private func findEnd() -> Moment {
+        if let end = outage.earliest(.promotion, .serves, .commandFailed) ?? outage[.recovers] {
+            return Moment(end.time)
+        }
+        let lastSign: Int = [outage[.lastRefused], outage[.failed], outage[.tooStale]].reduce(start.latest) {
+            max($0, $1?.time ?? .min)
+        }
+        if let demotion = outage.earliest(.demotion, .rejoins) {
+            if cause == .manualFailover { return Moment(demotion.time) }
+            return Moment(lastSign, demotion.time, .inferred)
+        }
+        if let reply = outage[.reconnected], endsProcess, !outage.has(.newID) {
+            let started: Int = max(lastSign, (outage.earliest(.restart, .moved)?.time ?? lastSign) - 200)
+            return Moment(started + Self.writableDelay - 100, reply.time + Self.writableDelay + 200, .inferred)
+        }
+        if let cleared = outage[.cleared] {
+            let delay: Int = outage.has(.restart, .moved) ? Self.writableDelay : 0
+            return Moment(lastSign, cleared.time + delay, .inferred, likely: cleared.time)
+        }
+        return Moment(lastSign, .unknown)
+    }
+}
+
+extension ServerLog {
+    /// Whether this change to cluster_state:fail follows no FAIL, so that the server has lost most masters.
+    func isMinority(_ state: LogEntry) -> Bool {
+        let recent: ArraySlice<LogEntry> = entries(from: state.time - 300, to: state.time)
+        return covers(state.time - 300, state.time) && recent.first(.failed, .failReceived, .follows, .ready) == nil
+    }
+}

@@ -1,0 +1,96 @@
+import LogLines
+
+/// Joins the views of the same outage: by the server's identity if the logs show it, and otherwise by their times.
+enum OutageMatcher {
+    /// Only this many earlier outages are searched.
+    private static let window: Int = 100
+    /// The longest time from a fault to FAIL that is considered, in ms.
+    private static let longestDetection: Int = 125_000
+
+    static func outages(in logs: ClusterLogs) -> [Outage] {
+        var outages: [Outage] = []
+        var recent: [Int] = []
+        for var view in Sightings(logs: logs).all {
+            recent = recent.suffix(window).filter { view.time - (outages[$0].comeback?.time ?? view.time) < 600_000 }
+            let open: [Int] = recent.filter { outages[$0].victim.mayBe(view.victim) && isOpen(outages[$0], for: view) }
+            let likely: [Int] = open.filter { fits(view, outages[$0]) }
+            let sameRole: [Int] = likely.filter { outages[$0].role == view.role }
+            if let index = open.last(where: { isLinked(view, outages[$0]) }) {
+                outages[index].add(view)
+            } else if let index = sameRole.first ?? likely.first {
+                // If several fit, the times are still right, but the names might not be.
+                let rivals: [Int] = sameRole.isEmpty ? likely : sameRole
+                if rivals.count > 1 { for rival in rivals { outages[rival].isAmbiguous = true } }
+                if outages[index].isAmbiguous { view.victim = Identity() }
+                outages[index].add(view)
+            } else {
+                let previous: Int? = recent.last { outages[$0].victim.isSame(as: view.victim) }
+                view.previousComeback = previous.flatMap { outages[$0].comeback?.time }
+                recent.append(outages.count)
+                outages.append(view)
+            }
+        }
+        return outages.filter(isReal)
+    }
+
+    /// A lost link alone says nothing about the master.
+    private static func isReal(_ outage: Outage) -> Bool {
+        outage.has(.shutdown, .crash, .restart, .refused, .failed, .moved, .election, .command, .demotion)
+    }
+
+    private static func isOpen(_ outage: Outage, for view: Outage) -> Bool {
+        if view.has(.failed), outage.has(.failed) { return false }
+        if view.has(.restart), outage.has(.restart) { return false }
+        if view.has(.election, .command, .linkLost), let promotion = outage[.promotion] {
+            let isSibling: Bool = view.has(.linkLost) && view.victim.isSame(as: outage.victim) && outage.has(.failed)
+            if view.time > promotion.time + 300, !isSibling { return false }
+        }
+        // A manual failover ends with the promotion, even if the old master's log is missing.
+        if outage[.command]?.time == outage.time, let promotion = outage[.promotion], !outage.has(.failed) {
+            if view.has(.restart, .moved, .failed, .shutdown) || view.time > promotion.time + 10_000 { return false }
+        }
+        guard let comeback = outage.comeback else { return true }
+        if view.has(.shutdown, .crash, .linkLost) { return view.time < comeback.time }
+        return view.time <= max(comeback.time + 3000, outage.earliest(.serves, .demotion)?.time ?? .min)
+    }
+
+    private static func isLinked(_ view: Outage, _ outage: Outage) -> Bool {
+        if view.victim.isSame(as: outage.victim) || !view.replicas.isDisjoint(with: outage.replicas) { return true }
+        guard let one = view.successor, let other = outage.successor else { return false }
+        return one.isSame(as: other)
+    }
+
+    private static func fits(_ view: Outage, _ outage: Outage) -> Bool {
+        func isNear(_ entry: LogEntry?, within limit: Int) -> Bool {
+            entry.map { abs(view.time - $0.time) <= limit } ?? false
+        }
+        if differ(view.role, outage.role) { return false }
+        if let server = view.victim.server, outage.replicas.contains(server) || outage[.failed]?.server == server {
+            return false
+        }
+        if let server = outage.victim.server, view.replicas.contains(server) || view[.failed]?.server == server {
+            return false
+        }
+        if view.has(.shutdown, .crash) {
+            return isNear(outage[.linkLost], within: 300) && !outage.has(.shutdown, .crash)
+        }
+        if view.has(.linkLost, .refused) {
+            if outage.has(.exit) { return isNear(outage[.exit], within: 1000) }
+            return isNear(outage.earliest(.shutdown, .crash), within: 30_000)
+                || (outage.has(.failed) && !outage.has(.promotion) && outage.replicas.isEmpty)
+        }
+        if view.has(.failed) {
+            if outage.has(.election), isNear(outage[.election], within: 300) { return true }
+            return isReal(outage) && !outage.has(.promotion) && view.time - outage.time <= longestDetection
+        }
+        if view.has(.restart, .moved, .demotion) {
+            if let comeback = outage.comeback { return isNear(comeback, within: 3000) || view.has(.restart) }
+            return view.has(.demotion) && outage.has(.promotion, .recovers)
+        }
+        if outage.has(.promotion) { return false }
+        if isNear(outage[.command], within: 5000) || isNear(outage[.shutdown], within: 1000) { return true }
+        if view[.command]?.kind == .manualAccepted || view[.command]?.kind == .manualRequested { return false }
+        if let recovery = outage[.recovers] { return view.time <= recovery.time + 300 }
+        return isNear(outage[.failed], within: outage.role == .master ? longestDetection : 5000)
+    }
+}

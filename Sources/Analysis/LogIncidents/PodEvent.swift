@@ -1,0 +1,95 @@
+import LogLines
+package import SavedText
+
+/// The reason that Kubernetes gives for the end of a pod's server.
+package struct PodEvent {
+    /// The more specific ones come first.
+    package enum Kind: Int {
+        case outOfMemory, livenessProbe, evicted, workerNotReady, stopped
+
+        var stopsPod: Bool { self == .livenessProbe || self == .evicted || self == .stopped }
+
+        fileprivate init?(reason: String?, message: String) {
+            switch reason {
+            case "OOMKilled": self = .outOfMemory
+            case "Killing": self = message.contains(" probe") ? .livenessProbe : .stopped
+            case "Evicted", "Preempted": self = .evicted
+            case "NodeNotReady": self = .workerNotReady
+            default: return nil
+            }
+        }
+    }
+
+    package let pod: String
+    package let kind: Kind
+    /// Cut to whole seconds. It is nil for kubectl's table, where it is only known to precede the pod's last start.
+    package let time: Int?
+    package let location: InputLocation
+
+    /// Reads the output of `kubectl get events` in any format, and the last states of the pods in a dump.
+    ///
+    /// - Returns: the events, and whether the file has nothing else.
+    package static func read(_ file: SourceFile) -> (events: [PodEvent], isAll: Bool) {
+        if file.lines.prefix(3).contains(where: { $0.contains("LAST SEEN") }) { return (table(file), true) }
+        guard let documents = try? YAMLReader.documents(of: file) else { return ([], false) }
+        let objects: [YAMLNode] = documents.flatMap { $0["items"]?.elements ?? [$0] }
+        return (objects.flatMap(events), objects.allSatisfy { $0["kind"]?.text == "Event" })
+    }
+
+    private static func events(in object: YAMLNode) -> [PodEvent] {
+        let subject: YAMLNode? = object["involvedObject"] ?? object["regarding"] ?? object["metadata"]
+        guard let pod = subject?["name"]?.text else { return [] }
+        let statuses: [YAMLNode] = object["status"]?["containerStatuses"]?.elements ?? []
+        let ends: [YAMLNode] = statuses.compactMap { $0["lastState"]?["terminated"] }
+        return ([object] + ends).flatMap { record -> [PodEvent] in
+            let message: String = (record["message"] ?? record["note"])?.text ?? ""
+            guard let reason = record["reason"], let kind = Kind(reason: reason.text, message: message) else {
+                return []
+            }
+            return ["firstTimestamp", "lastTimestamp", "deprecatedLastTimestamp", "eventTime", "finishedAt"]
+                .compactMap { record[$0]?.text.flatMap(LogTime.parse(iso:)) }
+                .map { PodEvent(pod: pod, kind: kind, time: $0.milliseconds, location: reason.location) }
+        }
+    }
+
+    private static func table(_ file: SourceFile) -> [PodEvent] {
+        var events: [(age: Int, event: PodEvent)] = []
+        var lastStarts: [String: Int] = [:]
+        for (index, line) in file.lines.enumerated() {
+            let words: [Substring] = line.split(separator: " ")
+            guard let object = words.firstIndex(where: { $0.lowercased().hasPrefix("pod/") }), object >= 3,
+                let age = words[..<object].compactMap(seconds).first
+            else { continue }
+            let pod = String(words[object].dropFirst(4))
+            if words[object - 1] == "Started" { lastStarts[pod] = min(age, lastStarts[pod] ?? age) }
+            guard let kind = Kind(reason: String(words[object - 1]), message: String(line)) else { continue }
+            let location = InputLocation.file(file.path, line: index + 1, column: 1)
+            events.append((age, PodEvent(pod: pod, kind: kind, time: nil, location: location)))
+        }
+        return events.filter { age, event in lastStarts[event.pod].map { (0...10).contains(age - $0) } ?? false }.map(
+            \.event)
+    }
+
+    /// Parses an age such as `4m12s`.
+    private static func seconds(_ age: Substring) -> Int? {
+        let units: [Character: Int] = ["s": 1, "m": 60, "h": 3600, "d": 86_400]
+        let factors: [Int] = age.compactMap { units[$0] }
+        let numbers: [Int] = age.split { units[$0] != nil }.compactMap { UInt16($0).map(Int.init) }
+        return numbers.isEmpty || numbers.count != factors.count ? nil : zip(numbers, factors).map(*).reduce(0, +)
+    }
+
+    static func explaining(_ outage: Outage, in log: ServerLog?, among events: [PodEvent]) -> PodEvent? {
+        let fitting: [PodEvent] = events.filter { event in
+            guard let time = event.time else {
+                return outage.has(.restart) && outage[.restart]?.time == log?.entries[...].last(.started)?.time
+            }
+            // A pod has 30 s to stop by default. A worker is NotReady some time after it is lost.
+            switch event.kind {
+            case .workerNotReady: return (0...60_000).contains(time - outage.time)
+            case .outOfMemory: return abs(time - outage.time) <= 2000
+            default: return (0...32_000).contains(outage.time - time) && time > outage.previousComeback ?? .min
+            }
+        }
+        return fitting.min { ($0.kind.rawValue, -($0.time ?? 0)) < ($1.kind.rawValue, -($1.time ?? 0)) }
+    }
+}

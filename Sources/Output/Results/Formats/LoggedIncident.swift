@@ -1,0 +1,92 @@
+/// An incident, as the servers' logs show it.
+package struct LoggedIncident: Codable, Sendable {
+    /// A recognised line of a log, or an event of Kubernetes.
+    package struct Line: Codable, Sendable {
+        /// The time of day; empty if it is unknown.
+        package var clock: String
+        /// The server that logged it.
+        package var server: String
+        /// The file's name.
+        package var file: String
+        /// The line's number, from 1.
+        package var line: Int
+        /// The recognised part of the message.
+        package var text: String
+
+        package init(clock: String, server: String, file: String, line: Int, text: String) {
+            self.clock = clock
+            self.server = server
+            self.file = file
+            self.line = line
+            self.text = text
+        }
+    }
+
+    /// The date and time of the fault, or of its first sign.
+    package var began: String
+    /// The beginning is `observed` in a line, `inferred` from other lines, estimated `fromTimeout`, or `unknown`.
+    package var beginning: String
+    /// The same for the end of the downtime; nil if there was none.
+    package var ending: String?
+    /// The lower bound of the downtime, in ms.
+    package var shortest: Double = 0
+    /// The upper bound, in ms; nil if the logs give none.
+    package var longest: Double?
+    /// `shutdown`, `crash`, `killed`, `hang`, `cut`, `slowDisk`, `manualFailover`, `lostQuorum` or `resyncLoop`. The
+    /// cause is open with `processEnded`, `hangOrCut`, `minority` and `unknown`.
+    package var cause: String
+    /// Why no replica took over at once: `staleReplica`, `lostQuorum`, `noVotes`, `replicaDown`, `backInTime` or
+    /// `unknown`.
+    package var noFailover: String?
+    /// The servers that took over.
+    package var promoted: [String] = []
+    /// The slots of the servers that were hit, if the input shows them.
+    package var slots: [String] = []
+    /// The fault and its outcome, as a clause.
+    package var summary: String
+    /// The cause, in sentences.
+    package var why: String = ""
+    /// The lines that show the cause.
+    package var evidence: [Line] = []
+    /// The first lines of all servers, in order of time. Only the worst incidents have them.
+    package var timeline: [Line] = []
+    /// The event from which the times of the stages count.
+    package var origin: String?
+    /// True if the replay takes the time at which a server returns from the logs.
+    package var usesLoggedReturn: Bool = false
+    /// The way to learn more, or to prevent it, as a sentence.
+    package var nextStep: String?
+
+    package init(began: String, beginning: String, cause: String, summary: String) {
+        self.began = began
+        self.beginning = beginning
+        self.cause = cause
+        self.summary = summary
+    }
+}
+
+/// The logs that were read, and the advice for their worst incident.
+package struct LogSummary: Codable, Sendable {
+    /// The servers that have a log.
+    package var servers: [String]
+    /// The times of the first and the last line, as text.
+    package var period: String
+    /// The problems of the logs, such as clocks that differ, as sentences.
+    package var notes: [String]
+    /// The index of the worst incident in `recordings`; nil if there is none.
+    package var worst: Int?
+    /// The words of `what-if` for its fault; nil without a model.
+    package var event: String?
+    /// The model's median downtime for that event, without any time from the logs, in ms; nil if it has no end.
+    package var forecast: Double?
+    /// The model's explanation of that event.
+    package var diagnosis: Diagnosis?
+    /// The change that helps most with it.
+    package var fix: EventFix?
+
+    package init(servers: [String], period: String, notes: [String]) {
+        self.servers = servers
+        self.period = period
+        self.notes = notes
+    }
+}
