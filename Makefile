@@ -213,6 +213,13 @@ network-test: $(if $(filter file,$(origin REHEARSE)),build) package-dependencies
 	nice -n -10 python3 -B Tests/Network/trials.py "$(REHEARSE)" .build/network $(or $(SERVERS),redis-server)
 	python3 -B Tests/Network/check.py .build/network --rehearse "$(REHEARSE)"
 
+## Causes 13 incidents on each of SERVERS or else redis-server, and checks what `replay` makes of their logs. Needs root,
+## ip and nft, and takes two minutes per server. Logs are kept in .build/logs. REHEARSE=PATH tests that program.
+.PHONY: logs-test
+logs-test: $(if $(filter file,$(origin REHEARSE)),build) package-dependencies
+	nice -n -10 python3 -B Tests/Logs/incidents.py .build/logs 1 $(or $(SERVERS),$$(command -v redis-server))
+	python3 -B Tests/Logs/check.py "$(REHEARSE)" .build/logs
+
 ## Downloads other server versions from conda-forge. Needs micromamba.
 servers:
 	for server in redis-server=6.2 redis-server=7.2 redis-server=7.4 redis-server=8.6 redis-server=8.8 \
