@@ -28,10 +28,25 @@ struct DiagnosisTests {
         ("freeze-master count=2 for=5m", ["No failover: 2 of 3 masters are affected"]),
         ("restart-all", ["new addresses at once", "rejoin restart-all"]),
         ("min-replicas-to-write=1 freeze-master", ["min-replicas-to-write is 1"]),
+        ("cpu=250m", ["the CPU limit stops a server", "Raise or remove the CPU limit"]),
+        ("appendfsync=always kill-master", ["each write blocks its server until NFS confirms it"]),
+        ("network-latency=20ms kill-master", ["a round trip of 40 ms"]),
+        ("timeout=2s", ["outlast the node timeout of 2 s", "rehearse tradeoff"]),
+        ("replication-lag=30s then freeze-master", ["before it has received the last writes"]),
     ])
     func answersNameTheCause(question: String, parts: [String]) throws {
         let output: String = try ask("what-if", Tool.twoNodes, question).output
         for part in parts { #expect(output.contains(part), "\(output)") }
+    }
+
+    /// On Redis, a drain leaves a replica at its master's old address in a few runs.
+    @Test func aRareFailureCountsAgainstAChangeOnlyIfItIsNoChance() throws {
+        func answer(runs: Int) throws -> String {
+            try Tool.run("what-if", Tool.twoNodes, "timeout=15s", "--runs", "\(runs)").output
+                .split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        }
+        #expect(try answer(runs: 40).contains("DOWN in too few runs to blame the change: drain"))
+        #expect(try answer(runs: 100).contains("no longer survives drain"))
     }
 
     @Test func theStagesAddUpToTheDowntime() throws {

@@ -172,10 +172,12 @@ package final class Assessment: Sendable {
         return try faultRuns(of: faultClass, count: max(minCount, maxCount))
     }
 
-    /// The rules say that writes stop, whatever the random numbers are, and the runs agree.
+    /// Writes stay stopped in every run. More runs can't change the verdict, and after eight they hardly ever change
+    /// the median. Fewer are enough if the rules agree.
     private func isCertainFailure(_ faultClass: FaultClass, _ runs: [FaultRun]) -> Bool {
-        state.situations.isKnown && state.situations.all.count == 1 && runs.allSatisfy { !$0.downtime.isFinite }
-            && faultClass.members.allSatisfy { state.likeliestHarm(of: $0) != nil }
+        guard state.situations.isKnown, state.situations.all.count == 1, runs.allSatisfy({ !$0.downtime.isFinite })
+        else { return false }
+        return runs.count >= 8 || faultClass.members.allSatisfy { state.likeliestHarm(of: $0) != nil }
     }
 
     /// Whether the runs agree on the harm, the downtime is not near the limit, and its median is known to 0.5 s or 5 %.

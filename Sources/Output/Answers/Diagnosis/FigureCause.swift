@@ -88,14 +88,14 @@ struct FigureCause {
         guard let main, main.probability.value > 0 else { return nil }
         let disturbances: String =
             switch main.disturbance {
-            case .fork, .copyOnWrite: "pauses of a fork"
+            case .fork, .copyOnWrite: "pauses after a fork"
             case .storage: "stalls of NFS"
             case .network: "brief network outages"
             case .slowCommand: "slow commands"
             }
         let timeout: String = Phrase.setting(Double(model.conf.nodeTimeout) * 1e6)
         return Self(
-            text: "mainly \(disturbances) last longer than the node timeout of \(timeout)",
+            text: "most come from \(disturbances) that outlast the node timeout of \(timeout)",
             advice: "Weigh the downtime against the false failovers for several timeouts.")
     }
 
@@ -110,9 +110,13 @@ struct FigureCause {
             (seconds(cause, in: new) - seconds(cause, in: old)) * (new.downtime.value - old.downtime.value)
         }
         guard let cause = DowntimeCause.all.max(by: { contribution($0) < contribution($1) }) else { return nil }
-        let times: [String] = [old, new].map { YearFormat.time(minutes: seconds(cause, in: $0) / 60) }
+        func outages(in year: YearForecast) -> String {
+            guard let entry = year.causes.first(where: { $0.cause == cause }) else { return "none" }
+            return "\(Phrase.small(entry.count)) outages of \(CauseReader.time(entry.downtime / entry.count * 1e9))"
+        }
         return Self(
-            text: "\"\(cause.name(in: model))\" goes from \(times[0]) to \(times[1]) a year", advice: yearAdvice)
+            text: "as roles and pods move during a year, \"\(cause.name(in: model))\" causes \(outages(in: new)) "
+                + "(without the change: \(outages(in: old)))", advice: yearAdvice)
     }
 
     /// - Parameter place: "worker" or "zone".

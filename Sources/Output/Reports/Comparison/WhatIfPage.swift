@@ -56,7 +56,11 @@ struct WhatIfPage {
         var verdict = result.answer
         var explanation = [figures.map { "\($0)." }].compactMap(\.self).filter { !verdict.contains($0) }
         if result.answer.count > 120 {
-            verdict = figures.flatMap { $0.count <= 150 ? $0 : nil } ?? "Today's cluster, and what would change"
+            let harm: String? = groups.count == 1 ? groups[0].firstHarm : nil
+            let firstFigure: String? = figures?.split(separator: "; ").first.map(String.init)
+            verdict =
+                [harm, figures, firstFigure].compactMap(\.self).first { $0.count <= 150 }
+                ?? "Today's cluster, and what would change"
             explanation = [result.answer.replacing(" \(verdict).", with: "")]
         }
         explanation += comparisons.flatMap(\.changes).map { "\($0)." }

@@ -78,6 +78,12 @@ extension [DiffResult.Cluster] {
         return "\(self[0].name): \(condition)\(clauses.joined(separator: "; "))." + (keyFigures.map { " \($0)." } ?? "")
     }
 
+    /// A headline on the first alternative that makes an event fail; nil if none does.
+    package var firstHarm: String? {
+        guard let cluster = first(where: { $0.harmClause != nil }), let harm = cluster.harmClause else { return nil }
+        return "With \(cluster.alternative?.label ?? "this change"), \(harm)"
+    }
+
     /// The first figure that changes, and the first that changes the other way, for up to two alternatives. Nil if no
     /// figure differs.
     package var keyFigures: String? {

@@ -8,7 +8,7 @@ extension DiffResult.Cluster {
         let worstFirst: [DiffResult.Figure] =
             worse.filter { $0.after.isDown == true } + worse.filter { $0.after.isDown != true }
         guard worse.isEmpty, alternative != nil else { return worstFirst }
-        let better: [DiffResult.Figure] = events.filter { $0.verdict == .better }
+        let better: [DiffResult.Figure] = events.filter { $0.verdict == .better }.sorted { $0.remainder < $1.remainder }
         let cured: [DiffResult.Figure] = better.filter { $0.before.isDown == true && $0.after.isDown != true }
         return Array((cured + better).prefix(1)) + events.filter { $0.before.isDown == true && $0.after.isDown == true }
     }
@@ -60,15 +60,32 @@ extension DiffResult.Cluster {
             if named == 1 { return "Why: \(diagnosis.paragraph)" }
             diagnosis.remains = nil
             if named == 0, event.verdict == .better, let before = event.before.diagnosis {
-                // Two different stages can't be compared, so the other stages are shown too.
-                let isComparable: Bool = before.kind == .failure || before.cause == diagnosis.cause
-                let now: String = isComparable ? diagnosis.brief : diagnosis.text
-                return "Why \(event.id) improves: without the change, \(before.brief). With it, \(now)."
+                let part: KeyPath<Diagnosis, String> = before.isOutdone(by: diagnosis) ? \.brief : \.text
+                return "Why \(event.id) improves: without the change, \(before[keyPath: part]). "
+                    + "With it, \(diagnosis[keyPath: part])."
             }
             if named == 0, event.verdict == nil, alternative?.label.isEmpty == false {
                 return "With or without the change, \(event.id) is DOWN: \(diagnosis.text)."
             }
             return "Why (\(event.id)): \(diagnosis.paragraph)"
         }
+    }
+}
+
+extension DiffResult.Figure {
+    /// The fraction of an event's downtime that is left after the change; 1 if a side has no figure.
+    fileprivate var remainder: Double {
+        guard let old = before.value, let new = after.value, old > 0 else { return 1 }
+        return new / old
+    }
+}
+
+extension Diagnosis {
+    /// The main causes alone explain the improvement: a failure is gone, or the longest stage is clearly shorter.
+    fileprivate func isOutdone(by other: Diagnosis) -> Bool {
+        guard kind == .downtime, let old = stages.map(\.time).max(), let new = other.stages.map(\.time).max() else {
+            return true
+        }
+        return new < (cause == other.cause ? 0.8 : 0.2) * old
     }
 }
