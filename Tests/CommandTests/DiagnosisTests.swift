@@ -1,4 +1,6 @@
+import Answers
 import Foundation
+import Results
 import ScratchModels
 import TestTraits
 import Testing
@@ -28,7 +30,7 @@ struct DiagnosisTests {
         ("freeze-master count=2 for=5m", ["No failover: 2 of 3 masters are affected"]),
         ("restart-all", ["new addresses at once", "rejoin restart-all"]),
         ("min-replicas-to-write=1 freeze-master", ["min-replicas-to-write is 1"]),
-        ("cpu=250m", ["the CPU limit stops a server", "Raise or remove the CPU limit"]),
+        ("cpu=250m kill-master", ["the CPU limit stops a server", "Raise or remove the CPU limit"]),
         ("appendfsync=always kill-master", ["each write blocks its server until NFS confirms it"]),
         ("network-latency=20ms kill-master", ["a round trip of 40 ms"]),
         ("timeout=2s", ["outlast the node timeout of 2 s", "rehearse tradeoff"]),
@@ -39,14 +41,19 @@ struct DiagnosisTests {
         for part in parts { #expect(output.contains(part), "\(output)") }
     }
 
-    /// On Redis, a drain leaves a replica at its master's old address in a few runs.
-    @Test func aRareFailureCountsAgainstAChangeOnlyIfItIsNoChance() throws {
-        func answer(runs: Int) throws -> String {
-            try Tool.run("what-if", Tool.twoNodes, "timeout=15s", "--runs", "\(runs)").output
-                .split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    @Test func onlyAFewRunsAtAnOldAddressCountAsChance() throws {
+        let output: String = try Tool.run(Tool.twoNodes, "--no-advice", "--runs", "12", "-o", "json").output
+        let old: ClusterOverview = try JSONDecoder().decode(OverviewResult.self, from: Data(output.utf8)).clusters[0]
+        let drain: Int = try #require(old.events.firstIndex { $0.id == "drain" && $0.status == .warn })
+        for (cause, failures, isWorse) in [
+            ("oldMasterAddress", 3, false), ("oldMasterAddress", 4, true), ("newNodeID", 1, true),
+        ] {
+            var new: ClusterOverview = old
+            new.events[drain].status = .down
+            new.events[drain].diagnosis?.cause = cause
+            new.events[drain].survived.count = old.events[drain].downtime.count - failures
+            #expect(OverviewDifference(from: old, to: new).changes.isEmpty != isWorse, "\(cause) in \(failures) runs")
         }
-        #expect(try answer(runs: 40).contains("DOWN in too few runs to blame the change: drain"))
-        #expect(try answer(runs: 100).contains("no longer survives drain"))
     }
 
     @Test func theStagesAddUpToTheDowntime() throws {

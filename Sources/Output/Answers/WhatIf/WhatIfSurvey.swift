@@ -220,6 +220,12 @@ package struct WhatIfSurvey {
             let fix: EventFix? = try options.study(total: nil) { _ in
                 try search.fix(for: event.result, diagnosis, in: event.assessment)
             }
+            // Without a fix, an event that is survived matters less than the harm that the change does elsewhere.
+            let cost: DiffResult.Figure? = cluster.costsToExplain.first { $0.kind == .load }
+            if fix?.command == nil, diagnosis.kind != .failure, let advice = cost?.advice {
+                cluster.alternative?.fix = EventFix(text: advice)
+                return
+            }
             cluster.alternative?.fix = fix
             cluster.alternative?.next = fix?.command
         } else if cluster.alternative?.events.isEmpty == true {

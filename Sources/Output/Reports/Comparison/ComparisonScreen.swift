@@ -54,6 +54,13 @@ package struct ComparisonScreen {
             return candidates.min { $0.1 < $1.1 }
         }
 
+        /// The rows that go before the second cause does. The first is that of a named event, so a worse latency
+        /// would otherwise have none.
+        private var rowsWorthACause: Importance {
+            let harmsRequests: Bool = rows.contains { $0.first.kind == .load && $0.first.verdict == .worse }
+            return isNarrowed && harmsRequests && explanations.count > 1 ? .cost : .extra
+        }
+
         private var notesToKeep: Int {
             guard let next = leastImportantRow else { return 0 }
             return next.importance < .regression ? 2 : 1
@@ -70,7 +77,7 @@ package struct ComparisonScreen {
                 explanations.removeLast()
             } else if !details.isEmpty {
                 details = []
-            } else if let row = leastImportantRow, row.importance == .extra {
+            } else if let row = leastImportantRow, row.importance <= rowsWorthACause {
                 omitted.append(rows.remove(at: row.index))
             } else if explanations.count > 1 {
                 explanations.removeLast()
