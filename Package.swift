@@ -280,8 +280,7 @@ let package = Package(
             "Assessment",
             [
                 "Capacity", "ClusterModel", "DiscreteEvent", "Indirection", "Kubernetes", "Parallelism", "Quantities",
-                "RedisCluster",
-                "Statistics", "Survival", "SystemModel",
+                "RedisCluster", "Runbook", "Statistics", "Survival", "SystemModel",
             ]),
         // Years of failures and maintenance, one after another on the same cluster.
         optimised(

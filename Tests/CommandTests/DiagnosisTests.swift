@@ -75,6 +75,13 @@ struct DiagnosisTests {
         #expect(try ask("run", cluster, "kill-master").output.contains("Why it fails: the liveness probe"))
     }
 
+    @Test(arguments: ["reboot-worker", "lose-worker"])
+    func aServerMustBeAbleToReturnWithItsWorker(event: String) throws {
+        let cluster = OrdinaryCluster(fields: [OrdinaryCluster.strictProbe], settings: OrdinaryCluster.slowData)
+        let answer: String = try ask("what-if", cluster, "\(event) --runs 3").output
+        #expect(answer.contains("does not rejoin") && answer.contains("liveness probe keeps killing"), "\(answer)")
+    }
+
     @Test func theFileOfTheFirstSyncKeepsNoKeys() throws {
         let cluster = OrdinaryCluster(hasAOF: false, directives: ["repl-diskless-sync no"])
         let gate: Tool.Result = try ask("overview", cluster, "--no-advice --fail-on kill-master")

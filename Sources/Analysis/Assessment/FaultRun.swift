@@ -1,5 +1,8 @@
 package import ClusterModel
 package import Indirection
+import Kubernetes
+import RedisCluster
+import Runbook
 package import Survival
 package import SystemModel
 
@@ -24,6 +27,8 @@ package struct FaultRun: Sendable {
     @Indirect package private(set) var situations: (first: Situation, last: Situation?)
     /// Why a server never gets back in sync: in this run, or once a server that is still away returns.
     package let resyncFailure: ResyncFailure?
+    /// The servers that the event keeps away, and that can't come back afterwards.
+    package let unstartable: [Int]
     /// Lost keys are no harm, because the user accepts them.
     let acceptsLostKeys: Bool
     /// Set for a drain, an upgrade or a rolling restart.
@@ -43,6 +48,7 @@ package struct FaultRun: Sendable {
         self.length = length
         situations = (simulation.firstSituation, simulation.lastSituation)
         resyncFailure = model.resyncFailure(after: outcome)
+        unstartable = model.unstartableServers(after: outcome)
         acceptsLostKeys = model.evidence.acceptsLostKeys
     }
 
@@ -59,7 +65,7 @@ package struct FaultRun: Sendable {
         return fault.kind.sumsHandovers ? outcome.worstSlotOutage : downtime
     }
 
-    package var isRecovered: Bool { outcome.recovered && isDone }
+    package var isRecovered: Bool { outcome.recovered && isDone && unstartable.isEmpty }
 
     package var hangs: Bool { !isDone && !isUnfinished }
 
@@ -69,6 +75,7 @@ package struct FaultRun: Sendable {
         if outcome.missing.contains(.keys), !acceptsLostKeys { return .keysLost }
         if resyncFailure != nil { return .resyncFails }
         if hangs { return .hangs }
+        if !unstartable.isEmpty { return .noRecovery }
         return outcome.recovered || isUnfinished ? nil : .noRecovery
     }
 }
@@ -92,6 +99,22 @@ extension Outcome.Obstacle {
         case .none, .neverFormed, .filesLost, .podStuck, .storageAway, .busy, .addressesLost, .cutOff, .outOfMemory,
             .awaitsNames, .stoppedByProbe, .notYet, .serverMissing:
             .noRecovery
+        }
+    }
+}
+
+extension SystemModel {
+    /// The servers that wait for a worker, and that a probe would kill at each start once they have one.
+    fileprivate func unstartableServers(after outcome: Outcome) -> [Int] {
+        guard !outcome.absences.isEmpty, workload?.isSizeKnown == true, conf.appendOnly || conf.savePoints,
+            let pods = kubernetes
+        else { return [] }
+        let waiting: [Absence] = outcome.absences.filter { $0.reason == .workerLost || $0.reason == .pending }
+        return waiting.map(\.server).filter { server in
+            let container: Container = pods.container(of: server)
+            let probe: LivenessProbe? =
+                container.startupProbe?.requiresDataset == true ? container.startupProbe : container.livenessProbe
+            return probe?.preventsStart(taking: environment.process.typicalStart) == true
         }
     }
 }

@@ -36,7 +36,8 @@ struct LoadTest {
         var distinctFaults: [Fault] = []
         for run in runs where !distinctFaults.contains(run.fault) { distinctFaults.append(run.fault) }
         faults = distinctFaults
-        self.fails = fails
+        let allFinish: Bool = !runs.contains(where: \.isUnfinished)
+        self.fails = { fails($0) || (allFinish && $0.isUnfinished) }
     }
 
     /// A run that does harm, or else one that is too slow; nil if all pass.

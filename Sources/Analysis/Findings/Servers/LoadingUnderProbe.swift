@@ -44,7 +44,7 @@ extension ServerSet {
         guard seconds(quantile: 0.99) > window else { return [] }
         let failsTypicalLoad: Bool = seconds(quantile: 0.5) > window + Double(probe.periodSeconds)
         let server: String = load == .atStart ? "a restarted server" : "a replica in a full resync"
-        let neverComesUp: Bool = failsTypicalLoad && load == .atStart
+        let neverComesUp: Bool = load == .atStart && probe.preventsStart(taking: process.typicalStart)
         return [
             Finding(
                 .loadingUnderProbe, failsTypicalLoad ? .problem : .warning, object,

@@ -95,7 +95,10 @@ package struct FixTraits: Sendable {
             case .moreProcessor:
                 Self("more-cpu", .variant, cures: crashes + [.restartAll, .deletePod], affects: nil)
             case .failback: Self("failback", .setting, cures: [], affects: [])
-            case .liveness: Self("liveness", .variant, cures: crashes + stops + [.restartAll, .freeze], affects: nil)
+            case .liveness:
+                Self(
+                    "liveness", .variant, cures: crashes + stops + [.restartAll, .freeze, .loseWorker, .loseZone],
+                    affects: nil)
             case .moreMemory: Self("sizes", .setting, cures: FaultKind.allCases, affects: nil)
             case .appendOnly:
                 Self("aof", .variant, cures: crashes + [.restartAll], affects: nil)

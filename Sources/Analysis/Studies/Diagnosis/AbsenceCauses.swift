@@ -2,6 +2,7 @@ package import ClusterModel
 import DiscreteEvent
 import Kubernetes
 import RedisCluster
+import Runbook
 import SystemModel
 import Wording
 
@@ -69,6 +70,15 @@ extension CauseReader {
     }
 
     var storageName: String { model.isOnNFS ? "NFS" : "the disk" }
+
+    /// - Parameter servers: not empty.
+    func cause(ofUnstartable servers: [Int]) -> Cause {
+        let isStartup: Bool = model.kubernetes?.container(of: servers[0]).startupProbe?.requiresDataset == true
+        let reason: Absence.Reason = isStartup ? .startupProbe : .livenessProbe
+        return Cause(
+            reason.rawValue, "when the worker is back, " + probeClause(servers, isStartup: isStartup), servers: servers,
+            settings: reason.settings)
+    }
 
     private func probeClause(_ servers: [Int], isStartup: Bool) -> String {
         let container: Container? = model.kubernetes?.container(of: servers[0])

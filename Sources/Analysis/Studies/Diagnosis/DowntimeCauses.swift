@@ -46,7 +46,10 @@ extension CauseReader {
             return DowntimeCauses.Stage(cause: cause, time: time)
         }
         guard let longest = stages.indices.max(by: { stages[$0].time < stages[$1].time }) else { return nil }
-        let hindered: [Delay] = outcome.delays.filter { $0.hindrance != nil }
+        // Servers wait briefly for their files in every failover, which is no lost quorum.
+        let hindered: [Delay] = outcome.delays.filter { delay in
+            delay.hindrance != nil && (delay.reason != .master(.storageAway) || delay.time > 1_000_000_000)
+        }
         let mainHindered: Delay? = hindered.max { $0.time < $1.time }
         var noFailover: Cause?
         if let delay = mainHindered, let hindrance = delay.hindrance,
@@ -66,9 +69,14 @@ extension CauseReader {
         let id: String = "\(delay.reason)"
         let timeout: [String] = ["cluster-node-timeout"]
         let isSingle: Bool = outcome.promotions < 2
+        // Promotions are not counted by kind.
+        let isMixed: Bool = [.detection, .handover].allSatisfy { reason in
+            outcome.delays.contains { $0.reason == reason }
+        }
+        let count: String = isMixed ? "the" : "\(outcome.promotions)"
         switch delay.reason {
         case .detection:
-            let failures: String = isSingle ? "the failure" : "\(outcome.promotions) failures"
+            let failures: String = isSingle ? "the failure" : "\(count) failures"
             // Valkey marks a node as failed at once if another one answers at its address.
             guard 2 * time > Double(model.conf.nodeTimeout) * 1e6 else { return Cause(id, "to notice \(failures)") }
             return Cause(id, "to detect \(failures) (cluster-node-timeout is \(nodeTimeout))", settings: timeout)
@@ -78,7 +86,7 @@ extension CauseReader {
             }
             return Cause(id, "to repeat a failed election (which waits 4 node timeouts)", settings: timeout)
         case .handover:
-            return Cause(id, "for \(isSingle ? "a manual failover" : "\(outcome.promotions) manual failovers")")
+            return Cause(id, "for \(isSingle ? "a manual failover" : "\(count) manual failovers")")
         case .startDelay: return Cause(id, "until the restarted master accepts writes")
         case .failFlag:
             return Cause(id, "until the returned master's FAIL flag expires (2 node timeouts)", settings: timeout)

@@ -13,6 +13,7 @@ extension CauseReader {
         guard let harm = run.harm else { return nil }
         if harm == .keysLost { return lostKeys(in: run.outcome) }
         if let failure = run.resyncFailure { return cause(of: failure, in: run.outcome) }
+        if harm == .noRecovery, run.outcome.recovered { return cause(ofUnstartable: run.unstartable) }
         return harm == .hangs ? hang(in: run) : missingRecovery(in: run.outcome)
     }
 

@@ -30,4 +30,9 @@ extension LivenessProbe {
 
     /// The minimum time for which a running server can answer with errors before it is stopped, in seconds.
     package var errorWindow: Double { Double(failureThreshold - 1) * Double(periodSeconds) }
+
+    /// Whether it always stops a server that needs this many ns to start and to load its data.
+    package func preventsStart(taking time: Double) -> Bool {
+        requiresDataset && time / 1e9 > startupWindow + Double(periodSeconds)
+    }
 }

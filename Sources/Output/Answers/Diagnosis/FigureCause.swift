@@ -76,7 +76,7 @@ struct FigureCause {
 
     /// Nil unless this directive turns the loss of one shard into that of all.
     static func allShardsDown(in model: SystemModel) -> Self? {
-        guard model.conf.requireFullCoverage, model.shape.masters > 1 else { return nil }
+        guard model.conf.requireFullCoverage, model.shape.masters > 1, model.defect == nil else { return nil }
         return Self(text: "with cluster-require-full-coverage yes, all shards stop once one is marked as failed")
     }
 
@@ -115,14 +115,14 @@ struct FigureCause {
             return "\(Phrase.small(entry.count)) outages of \(CauseReader.time(entry.downtime / entry.count * 1e9))"
         }
         return Self(
-            text: "as roles and pods move during a year, \"\(cause.name(in: model))\" causes \(outages(in: new)) "
+            text: "in a year,  \"\(cause.name(in: model))\" causes \(outages(in: new)) "
                 + "(without the change: \(outages(in: old)))", advice: yearAdvice)
     }
 
     /// - Parameter place: "worker" or "zone".
     static func exposure(to place: String) -> Self {
         Self(
-            text: "in that time, failovers and moved pods leave one \(place) with half of the masters or a whole shard",
+            text: "in that part of the year, one \(place) has a whole shard, or at least half of the masters",
             advice: yearAdvice)
     }
 

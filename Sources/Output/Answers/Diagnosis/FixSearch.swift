@@ -1,3 +1,4 @@
+import ClusterModel
 import Assessment
 import ModelFile
 import RedisCluster
@@ -120,7 +121,11 @@ struct FixSearch {
         // An event that is within its limit is no reason to buy anything.
         if hasProblem { changes += Self.suggestions.filter { $0.causes.contains(diagnosis.cause) }.flatMap(\.changes) }
         if hasProblem, kinds.contains(.loseZone) { changes.append("zones=3") }
-        if diagnosis.settings.contains("cluster-node-timeout"), model.conf.nodeTimeout > 2000 {
+        // A failover to a replica that lags loses writes, so it should not get likelier.
+        let lags: Bool = result.runs.contains {
+            $0.outcome.longestReplicationLag > 1_000_000_000 && $0.outcome.largestLoss?.reason == .notReplicated
+        }
+        if diagnosis.settings.contains("cluster-node-timeout"), model.conf.nodeTimeout > 2000, !lags {
             changes.append(model.conf.nodeTimeout > 7000 ? "timeout=5s" : "timeout=2s")
         }
         // No step of the plan repairs a network.

@@ -175,7 +175,7 @@ package struct OverviewDifference {
         return event.diagnosis?.cause == Absence.Reason.oldMasterAddress.rawValue && event.status == .down
             && other.status != .down
             && other.verdict.verdict != .fails && event.downtime.unended == 0 && failures <= 3
-            && 2 * failures < event.downtime.count
+            && 4 * failures <= event.downtime.count
     }
 
     private static func losesMoreKeys(_ new: Event, than old: Event) -> Bool {

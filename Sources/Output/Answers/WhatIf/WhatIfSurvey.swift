@@ -222,7 +222,8 @@ package struct WhatIfSurvey {
             }
             // Without a fix, an event that is survived matters less than the harm that the change does elsewhere.
             let cost: DiffResult.Figure? = cluster.costsToExplain.first { $0.kind == .load }
-            if fix?.command == nil, diagnosis.kind != .failure, let advice = cost?.advice {
+            let advice: String? = cluster.harmClause.map { "Avoid this change if you can: \($0)." } ?? cost?.advice
+            if fix?.command == nil, diagnosis.kind != .failure, let advice {
                 cluster.alternative?.fix = EventFix(text: advice)
                 return
             }

@@ -111,7 +111,9 @@ struct RunPage {
         guard var diagnosis = result.diagnosis, diagnosis.kind != .harmless else {
             return [endStateText].compactMap(\.self)
         }
-        guard diagnosis.kind != .failure else { return ["Why it fails: \(diagnosis.paragraph)"] }
+        guard diagnosis.kind != .failure else {
+            return ["Why it \(result.verdict?.verdict == .undecided ? "may fail" : "fails"): \(diagnosis.paragraph)"]
+        }
         if result.remains != nil { diagnosis.remains = nil }
         return ["Why: \(diagnosis.paragraph)", endStateText].compactMap(\.self)
     }

@@ -8,8 +8,11 @@ extension ClusterSimulation {
     /// After this many failed starts in a row, the kubelet's back-off is minutes long.
     private static let failuresInCrashLoop: Int = 5
 
-    /// Some server is in a step of its return that ends by itself.
-    package var hasReturningServer: Bool { (0..<count).contains { absence(of: $0)?.outlook == .returning } }
+    /// Some server is in a step of its return that ends by itself, or its worker is booting.
+    package var hasReturningServer: Bool {
+        let isBooting: Bool = pods?.workers.contains { now < $0.awayUntil && $0.awayUntil < Self.never } ?? false
+        return isBooting || (0..<count).contains { absence(of: $0)?.outlook == .returning }
+    }
 
     /// Some server starts its load or its full resync over and over, so the cluster will never settle.
     package var isInLoop: Bool {
