@@ -1,5 +1,6 @@
 import Answers
 import Foundation
+import Reports
 import Results
 import ScratchModels
 import TestTraits
@@ -43,7 +44,7 @@ struct DiagnosisTests {
 
     @Test func onlyAFewRunsAtAnOldAddressCountAsChance() throws {
         let output: String = try Tool.run(Tool.twoNodes, "--no-advice", "--runs", "12", "-o", "json").output
-        let old: ClusterOverview = try JSONDecoder().decode(OverviewResult.self, from: Data(output.utf8)).clusters[0]
+        let old: ClusterOverview = try #require(try SavedResult(output).file.result as? OverviewResult).clusters[0]
         let drain: Int = try #require(old.events.firstIndex { $0.id == "drain" && $0.status == .warn })
         for (cause, failures, isWorse) in [
             ("oldMasterAddress", 3, false), ("oldMasterAddress", 4, true), ("newNodeID", 1, true),

@@ -76,7 +76,7 @@ extension CauseReader {
         let isStartup: Bool = model.kubernetes?.container(of: servers[0]).startupProbe?.requiresDataset == true
         let reason: Absence.Reason = isStartup ? .startupProbe : .livenessProbe
         return Cause(
-            reason.rawValue, "when the worker is back, " + probeClause(servers, isStartup: isStartup), servers: servers,
+            reason.rawValue, "later " + probeClause(servers, isStartup: isStartup), servers: servers,
             settings: reason.settings)
     }
 

@@ -220,10 +220,11 @@ package struct WhatIfSurvey {
             let fix: EventFix? = try options.study(total: nil) { _ in
                 try search.fix(for: event.result, diagnosis, in: event.assessment)
             }
-            // Without a fix, an event that is survived matters less than the harm that the change does elsewhere.
+            // An event that is survived matters less than the harm that the change does elsewhere.
             let cost: DiffResult.Figure? = cluster.costsToExplain.first { $0.kind == .load }
             let advice: String? = cluster.harmClause.map { "Avoid this change if you can: \($0)." } ?? cost?.advice
-            if fix?.command == nil, diagnosis.kind != .failure, let advice {
+            let missesTarget: Bool = cost.flatMap(cluster.standing) == .worse
+            if fix?.command == nil || missesTarget, diagnosis.kind != .failure, let advice {
                 cluster.alternative?.fix = EventFix(text: advice)
                 return
             }
