@@ -155,6 +155,8 @@ let package = Package(
         module(
             "Runbook", ["Kubernetes", "RedisCluster", "Rollouts", "Survival", "SystemModel", "Wording"],
             resources: ["helm", "failback", "places"].map { .embedInCode("Scripts/\($0).sh") }),
+        // Observations of a live cluster, as a value and as a file of JSON lines.
+        optimised("Recording", ["JSON", "RedisCluster"]),
         // Parses saved or pasted text into trees with source positions, or reports errors by line.
         optimised("SavedText", ["CCrypto", "CYAML", "RedisCluster"]),
         // Traces a container's commands to the servers that they start and the files that they write.
@@ -193,8 +195,8 @@ let package = Package(
             "ModelFile",
             [
                 "ContainerScripts", "DiscreteEvent", "Indirection", "InputFields", "Kubernetes", "Manifests",
-                "ModelSources", "Parallelism", "PodAnalysis", "Randomness", "RedisCluster", "RedisText", "Rollouts",
-                "Runbook", "SavedText", "Settings", "SystemModel", "Wording",
+                "ModelSources", "Parallelism", "PodAnalysis", "Randomness", "Recording", "RedisCluster", "RedisText",
+                "Rollouts", "Runbook", "SavedText", "Settings", "SystemModel", "Wording",
             ]),
         // Reads scenarios, expectations and experiments, and validates them. Has the built-in scenarios.
         module(
@@ -328,8 +330,6 @@ let package = Package(
         optimised("RESP"),
         // One connection to one server: sockets by Dispatch, TLS, AUTH, timeouts.
         optimised("RedisClient", ["COpenSSL", "OperatingSystem", "RESP"]),
-        // Observations of a live cluster, as a value and as a file of JSON lines.
-        optimised("Recording", ["JSON", "RedisCluster"]),
         // The retained history of a cluster, and its metrics. No I/O.
         optimised(
             "FlightRecorder", ["Kubernetes", "Recording", "RedisCluster", "RedisText", "Survival", "SystemModel"]),

@@ -28,7 +28,7 @@ struct CompareTests {
             """)
     }
 
-    /// Only `record` calls kubectl. Pod names come from the manifests, or are looked up by address.
+    /// Without port forwards, pod names come from the manifests, or are looked up by address.
     @Test(
         "For a server in a pod, the suggested command targets that pod",
         arguments: [
@@ -146,6 +146,13 @@ struct CompareTests {
         let result = try SingleServer.shell(
             "\"$REHEARSE\" compare $HOST:1 '\(Tool.package.path)/\(Tool.sixProcesses)' 2>&1; echo \"ended $?\"")
         #expect(result.output.hasSuffix("ended 69\n") && !result.output.contains("simulating"), "\(result.output)")
+        #expect(result.output.contains("kubectl rehearse compare"))
+    }
+
+    @Test("An existing file is not taken for a host name")
+    func fileAsHost() throws {
+        let result = try Tool.run(["compare", "\(Tool.package.path)/README.md"])
+        #expect(result.status == 64 && result.errors.contains("not a server"), "\(result.errors)")
     }
 
     @Test("Ctrl-C during the forecast records nothing")

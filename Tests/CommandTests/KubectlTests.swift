@@ -45,9 +45,9 @@ struct KubectlTests {
 
     @Test("Commands that take no model are rejected before anything is queried")
     func refused() throws {
-        let result = try ask("kubectl rehearse record -n prod")
+        let result = try ask("kubectl rehearse lab -n prod")
         #expect(
-            result.status == 64 && result.errors.contains("\"record\" is not a command that reads a cluster"),
+            result.status == 64 && result.errors.contains("\"lab\" is not a command that reads a cluster"),
             "\(result.errors)")
     }
 }

@@ -21,17 +21,19 @@ struct OptionEffectTests {
         "man", "completion bash", "what-if P timeout=2s kill-master --runs 2",
     ]
 
+    private static let forwarding: String = "port-forward context kubeconfig cluster as as-group"
+
     /// Commands that need servers, recordings or parts. List an option here once its effect has a test, or its lack of
     /// one a rule in `OptionIgnoring`.
     private static let reviewed: [String: String] = [
         "apply": "accept yes dry-run undo recover no-forecast namespace context kubeconfig cluster as as-group",
-        "import": "output force watch probes sample kubernetes namespace",
+        "import": "output force watch probes sample kubernetes namespace \(forwarding)",
         "watch": "output calm keep-for keep-size web.listen-address web.config.file textfile once nice log.level "
             + "log.format kubernetes namespace",
-        "record": "output append force interval duration note redact watch kubernetes namespace",
+        "record": "output append force interval duration note redact watch kubernetes namespace \(forwarding)",
         "replay": "set runs seed output report no-figures fail-on",
         "compare": "set demand chart release namespace values scenario output force interval runs seed report "
-            + "no-figures fail-on",
+            + "no-figures fail-on kubernetes \(forwarding)",
         "lab": "set scenario trials server seed output settle interval hosts slow-storage",
         "merge": "journal output report no-figures",
     ]

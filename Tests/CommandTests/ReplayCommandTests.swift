@@ -49,7 +49,7 @@ struct ReplayCommandTests {
         let text = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         #expect(text.hasPrefix("The model differs from the cluster in 2 settings"), "\(text)")
         #expect(text.contains(/a time to promotion of (18|19|20)\.\d s/), "\(text)")
-        #expect(text.contains(/measured 8\.\d s, forecast 8\.\d s \(\d\.\d to \d\.\d\)/), "\(text)")
+        #expect(text.contains(/measured 8\.\d s, forecast (18|19|20)\.\d s \(/), "\(text)")
         #expect(!text.contains("consistent") && !text.contains("agrees"))
         // This recording lacks some directives, so even the corrected model does not pass.
         #expect(text.hasSuffix("ended 0 ended 2 ended 3 ended 64"), "\(text) \(result.errors)")

@@ -1,4 +1,5 @@
 import Dataset
+import DiscreteEvent
 import InputFields
 import Manifests
 package import ModelFile
@@ -58,6 +59,14 @@ package enum AlternativeReader {
             }
         }
         var loaded = try ModelReader.read(edited)
+        if loaded.learnedTimings != nil {
+            // The recorded servers had today's data, whatever the options ask about.
+            var recorded: ModelInput = input
+            recorded.overrides = input.overrides.filter { $0.hasPrefix("environment.redis.") }
+            recorded.patch = nil
+            let today: LoadedModel = ((try? ModelReader.read(recorded)) ?? loaded).withDataset
+            loaded = loaded.learning(besidesLoading: today.model.environment.process.loading.quantile(0.5))
+        }
         if loaded.demand?.history != nil, let today = draft?.today ?? unchanged(input) {
             loaded = loaded.withHistory(explainedBy: today)
         }

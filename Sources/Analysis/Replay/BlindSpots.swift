@@ -20,6 +20,7 @@ package struct BlindSpots: Sendable {
             var spots: [Range<Int64>] = []
             if firstAnswers[node] > beginning { spots.append(Int64.min..<firstAnswers[node]) }
             for silence in uptime.silences where silence.node == node {
+                if let answer = silence.lateAnswer, let back = silence.ends { spots.append(back.after..<answer) }
                 guard silence.isRecorderFault || uptime.areAllSilent(during: silence) else { continue }
                 let start = silence.begins.after
                 let end = silence.ends?.before ?? .max

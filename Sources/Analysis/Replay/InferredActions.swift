@@ -42,16 +42,3 @@ struct InferredActions {
         steps.sort { $0.middle < $1.middle }
     }
 }
-
-extension Recording {
-    /// Every line that any observer showed, in the order in which it became known.
-    var shownLines: [(observer: NodeName, interval: ObservedInterval, line: ClusterView.Node)] {
-        entries.flatMap { entry -> [(observer: NodeName, interval: ObservedInterval, line: ClusterView.Node)] in
-            switch entry {
-            case .view(let seen): seen.view.nodes.map { (seen.observer, seen.interval, $0) }
-            case .change(let change): change.lines.map { (change.observer, change.interval, $0) }
-            case .server, .status, .silence, .note: []
-            }
-        }
-    }
-}

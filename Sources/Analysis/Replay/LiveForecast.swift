@@ -13,6 +13,9 @@ package struct LiveForecast: Sendable {
     package let runCount: Int
     /// The write downtime of the runs that recover, ns.
     package let downtime: Prediction
+    package let worstShardDowntime: Prediction
+    /// The time from the exit of the first server that stops until it answers again, ns.
+    let absence: Prediction
     /// For each step of the scenario, the fewest servers that it makes unavailable in any run.
     package let victimCounts: [Int]
     private let predictions: [Prediction]
@@ -46,6 +49,8 @@ package struct LiveForecast: Sendable {
         /// By stage, ns after the fault.
         var times: [Int64?]
         var downtime: Int64?
+        var worstShardDowntime: Int64?
+        var absence: Int64?
         /// By step.
         var victims: [[Int]]
     }
@@ -76,6 +81,8 @@ package struct LiveForecast: Sendable {
         self.scenario = scenario
         runCount = count
         downtime = Prediction(times: runs.compactMap(\.downtime), runCount: count)
+        worstShardDowntime = Prediction(times: runs.compactMap(\.worstShardDowntime), runCount: count)
+        absence = Prediction(times: runs.compactMap(\.absence), runCount: count)
         predictions = Stage.allCases.map { stage in
             Prediction(times: runs.compactMap { $0.times[stage.rawValue] }, runCount: count)
         }
@@ -105,7 +112,18 @@ package struct LiveForecast: Sendable {
         {
             times = times.map { time in time.map { $0 - stop } }
         }
-        return Run(times: times, downtime: outcome.unservedAtHorizon ? nil : outcome.anySlotUnserved, victims: victims)
+        var run = Run(times: times, absence: absence(in: simulation.watch), victims: victims)
+        if !outcome.unservedAtHorizon {
+            run.downtime = outcome.anySlotUnserved
+            run.worstShardDowntime = outcome.worstSlotUnserved
+        }
+        return run
+    }
+
+    private static func absence(in watch: Watch) -> Int64? {
+        guard let exit = watch.answers.first(where: { $0.kind == .refuses }) else { return nil }
+        let back = watch.answers.first { $0.process == exit.process && $0.kind == .answers && $0.time > exit.time }
+        return back.map { $0.time - exit.time }
     }
 
     package subscript(_ stage: Stage) -> Prediction { predictions[stage.rawValue] }

@@ -14,6 +14,8 @@ package struct RecordedDowntime: Sendable {
     package private(set) var margin: Int64 = 0
     /// False if some shard still accepts no writes at the end.
     package private(set) var isOver = true
+    /// False if the recorder never reached some master, or lost it for good. The true total may then be any longer.
+    package private(set) var isComplete = true
 
     /// - Parameter period: the part of the recording to measure, µs after its start.
     init(_ recording: Recording, names: [NodeName], _ scenario: ImpliedScenario, during period: ClosedRange<Int64>) {
@@ -23,7 +25,10 @@ package struct RecordedDowntime: Sendable {
         let changes = WriteChanges(recording, names: names, scenario).all.filter { $0.time <= period.upperBound }
         var downSince: WriteChange?
         func add(from start: WriteChange, to end: Int64, margin endMargin: Int64) {
-            let length = end.microsecondsLater(than: max(start.time, period.lowerBound))
+            var begin: Int64 = max(start.time, period.lowerBound)
+            // A fault is dated by the server's exit, and its shutdown comes before that.
+            if case .shutdown = start.kind { begin = start.time }
+            let length = end.microsecondsLater(than: begin)
             guard length > 0 else { return }
             total += length * 1000
             margin += (start.margin + endMargin) * 1000
@@ -41,6 +46,32 @@ package struct RecordedDowntime: Sendable {
         }
         if let downSince { add(from: downSince, to: period.upperBound, margin: 0) }
         isOver = downSince == nil
+        for server in servers.indices {
+            allow(for: scenario.blindSpots.of(server), during: period) { time in
+                var slots = firstViews.line(of: names[server])?.slots ?? []
+                for change in changes where change.server == server && change.time <= time {
+                    if case .owns(let ranges) = change.kind { slots = ranges }
+                }
+                return !slots.isEmpty
+            }
+        }
+    }
+
+    /// A master may have refused writes for as long as the recorder could not see it.
+    private mutating func allow(
+        for blindSpots: [Range<Int64>], during period: ClosedRange<Int64>, ifMasterAt isMaster: (Int64) -> Bool
+    ) {
+        for spot in blindSpots where spot.overlaps(period) {
+            let unseen: Range<Int64> = spot.clamped(to: period.lowerBound..<period.upperBound)
+            guard isMaster(unseen.upperBound) || (spot.upperBound == .max && isMaster(unseen.lowerBound)) else {
+                continue
+            }
+            if spot.upperBound == .max {
+                isComplete = false
+            } else {
+                margin += unseen.upperBound.microsecondsLater(than: unseen.lowerBound) * 1000
+            }
+        }
     }
 }
 
@@ -51,13 +82,15 @@ private struct ServerWrites {
     var absences = 0
     var isStateOk = true
     var hasWriteError = false
+    var isShuttingDown = false
 
-    var acceptsWrites: Bool { absences == 0 && isStateOk && !hasWriteError }
+    var acceptsWrites: Bool { absences == 0 && isStateOk && !hasWriteError && !isShuttingDown }
 
     mutating func apply(_ kind: WriteChange.Kind) {
         switch kind {
         case .leaves: absences += 1
-        case .returns: absences -= 1
+        case .returns: (absences, isShuttingDown) = (absences - 1, false)
+        case .shutdown(let hasBegun): isShuttingDown = hasBegun
         case .owns(let ranges): slots = ranges
         case .state(let isOk): isStateOk = isOk
         case .writeError(let isPresent): hasWriteError = isPresent
@@ -70,6 +103,7 @@ private struct WriteChange {
         case leaves, returns
         case owns([ClosedRange<Int>])
         case state(isOk: Bool)
+        case shutdown(hasBegun: Bool)
         case writeError(isPresent: Bool)
     }
 
@@ -125,6 +159,8 @@ private struct WriteChanges {
         for field in status.fields {
             if field.name == "cluster_state" {
                 add(.state(isOk: field.value == "ok"), of: server, status.interval)
+            } else if field.name == ObservedStatus.shuttingDown {
+                add(.shutdown(hasBegun: field.value == "1"), of: server, status.interval)
             } else if field.name == WriteError.field {
                 let error = WriteError(rawValue: field.value) ?? .accepted
                 add(.writeError(isPresent: error != .accepted), of: server, status.interval)

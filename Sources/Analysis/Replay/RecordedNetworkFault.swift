@@ -245,6 +245,11 @@ struct NetworkEvidence {
     private var unexplainedChange: RecordedNetworkFault? {
         let start = ObservedInterval(after: 0, before: 0)
         guard let first = RecordedViewChanges.of(recording, names: names, fault: start).first else { return nil }
+        if recording.firstAnswers(of: names)[first.viewChange.subject] == .max {
+            return RecordedNetworkFault(
+                .unexplained, "\(first.viewChange.sentence(names)), which the recorder never reached",
+                causes: "a fault of that server (kubectl rehearse record reaches every pod)")
+        }
         return RecordedNetworkFault(
             .unexplained, "it is unexplained that \(first.viewChange.sentence(names)), as no server stopped",
             causes: "a network fault or a command that the recorder can't see")

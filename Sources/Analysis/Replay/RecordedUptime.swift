@@ -29,8 +29,12 @@ struct RecordedUptime: Sendable {
         var rejectsRecorder = false
         /// At first a poll went unanswered, which a closed port does not explain.
         var beganWithTimeout = false
+        /// At first the recorder was rejected, or had lost its port forward.
+        var beganUnseen = false
         /// The server came back at another address.
         var hasNewAddress = false
+        /// When the recorder got its first answer, if that was long after the server's return.
+        var lateAnswer: Int64?
 
         func overlaps(_ other: Silence) -> Bool {
             other.begins.after < (ends?.before ?? .max) && begins.after < (other.ends?.before ?? .max)
@@ -79,8 +83,20 @@ struct RecordedUptime: Sendable {
             } else if silences[index].died, let firstPong = pongs.first(of: node, answering: end) {
                 silences[index].ends = firstPong
             }
+            guard silences[index].died, let back = silences[index].ends else { continue }
+            if Self.isLate(end, after: back) { silences[index].lateAnswer = end.before }
+            // A server that restarted unseen may have stopped at any time until its return.
+            if silences[index].beganUnseen || silences[index].begins.before > back.before {
+                silences[index].begins.before = max(start, back.after)
+            }
         }
         silences.sort { ($0.begins.before, $0.node) < ($1.begins.before, $1.node) }
+    }
+
+    /// Whether the recorder's first answer came so long after a return that it may have missed the two seconds for
+    /// which a restarted master refuses writes.
+    static func isLate(_ answer: ObservedInterval, after back: ObservedInterval) -> Bool {
+        answer.before.microsecondsLater(than: back.before) > 1_900_000
     }
 
     /// Begins, continues or ends a node's silence. `.refused` is a closed port, whereas `isRefusal` means that a
@@ -114,7 +130,7 @@ struct RecordedUptime: Sendable {
                 node: node, begins: silence.interval, died: silence.kind != .timeout,
                 isFullResync: silence.kind == .loading,
                 isRecorderFault: silence.isRefusal, rejectsRecorder: silence.isRefusal,
-                beganWithTimeout: silence.kind == .timeout && !silence.isRefusal))
+                beganWithTimeout: silence.kind == .timeout && !silence.isRefusal, beganUnseen: silence.isRefusal))
     }
 
     /// Decides whether the server died, and whether it was down at all.
@@ -144,9 +160,13 @@ struct RecordedUptime: Sendable {
     private func endsWithNewRunID(_ silence: Silence) -> Bool {
         // The new run ID may be recorded a poll after the first answer, so allow 2 s more.
         guard let end = silence.ends?.before.addingReportingOverflow(2_000_000), !end.overflow else { return false }
-        return runIDs[silence.node].dropFirst().contains {
-            $0.at >= silence.begins.after && $0.at <= end.partialValue
+        // A restart after the port was seen closed belongs to that later silence.
+        let closedPort = silences.first {
+            $0.node == silence.node && $0.died && $0.begins.before > silence.begins.before
         }
+        var latest: Int64 = end.partialValue
+        if silence.beganUnseen, let closedPort { latest = min(latest, closedPort.begins.before) }
+        return runIDs[silence.node].dropFirst().contains { $0.at >= silence.begins.after && $0.at <= latest }
     }
 
     /// Whether a restart during this silence would show. Run IDs are unknown without permission for INFO.

@@ -48,6 +48,7 @@ struct RecordedViewChanges {
                 silentUntil[observer] = silence.interval.after
                 let start = silentSince[observer] ?? silence.interval.after
                 returned[observer] = addressChanges.first(of: observer, from: start, to: silence.interval.before)
+                    .flatMap { RecordedUptime.isLate(silence.interval, after: $0) ? nil : $0 }
                 break
             }
             silentSince[observer] = silentSince[observer] ?? silence.interval.after

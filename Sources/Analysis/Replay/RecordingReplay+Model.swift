@@ -8,6 +8,15 @@ extension RecordingReplay {
     /// The forecast for the recorded faults with the model's own version, directives, shards and replicas. Nil if the
     /// faults can't be repeated on its servers, or after an interruption.
     package func forecast(asWrittenIn written: SystemModel, options: ReplayOptions) -> StageForecast? {
+        guard let (model, faults) = faults(in: written) else { return nil }
+        var brief = options
+        brief.runCount = min(options.runCount, Self.runsOfModel)
+        let forecast = StageForecast(model: model, scenario: faults, polling: simulation.polling, options: brief)
+        return options.shouldStop() ? nil : forecast
+    }
+
+    /// The recorded faults, on the recorded hosts with the model's own settings and shape.
+    func faults(in written: SystemModel) -> (model: SystemModel, scenario: Scenario)? {
         guard isRepeatable, !scenario.steps.isEmpty else { return nil }
         var model = reconstruction.model
         var timeline = simulation.scenario.timeline
@@ -30,10 +39,7 @@ extension RecordingReplay {
         // A longer node timeout takes the failover past the end of the recording.
         let horizon = simulation.scenario.horizon + 3 * model.longestNodeTimeout * 1_000_000
         let faults = Scenario(name: "recorded", question: "", parameters: [], timeline: timeline, horizon: horizon)
-        var brief = options
-        brief.runCount = min(options.runCount, Self.runsOfModel)
-        let forecast = StageForecast(model: model, scenario: faults, polling: simulation.polling, options: brief)
-        return options.shouldStop() ? nil : forecast
+        return (model, faults)
     }
 
     /// The same fault on servers with the same roles in a cluster of another shape; nil if there is none.

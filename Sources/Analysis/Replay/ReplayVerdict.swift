@@ -227,7 +227,7 @@ package struct Judgement: Sendable {
     }
 
     /// The probability of at least `count` successes in `trials`, each with this probability.
-    private static func binomialTail(_ count: Int, of trials: Int, _ chance: Double) -> Double {
+    static func binomialTail(_ count: Int, of trials: Int, _ chance: Double) -> Double {
         guard count > 0 else { return 1 }
         var term = 1.0
         for _ in 0..<trials { term *= 1 - chance }

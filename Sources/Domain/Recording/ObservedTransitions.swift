@@ -112,3 +112,21 @@ extension ClusterView.Node {
         return line
     }
 }
+
+extension Recording {
+    /// Every line that any observer showed, in the order in which it became known.
+    package var shownLines: [(observer: NodeName, interval: ObservedInterval, line: ClusterView.Node)] {
+        entries.flatMap { entry -> [(observer: NodeName, interval: ObservedInterval, line: ClusterView.Node)] in
+            switch entry {
+            case .view(let seen): seen.view.nodes.map { (seen.observer, seen.interval, $0) }
+            case .change(let change): change.lines.map { (change.observer, change.interval, $0) }
+            case .server, .status, .silence, .note: []
+            }
+        }
+    }
+}
+
+extension ObservedStatus {
+    /// The field that is 1 while a master pauses writes after SIGTERM, until its replicas have caught up.
+    package static let shuttingDown: String = "shutting_down"
+}

@@ -126,3 +126,11 @@ struct ClusterDiscovery {
             epoch: epoch.flatMap { UInt64($0) } ?? 0, greeting: connection.greeting)
     }
 }
+
+extension ServerAddress {
+    /// A node's address according to the cluster; nil if it is unknown.
+    init?(of line: ClusterView.Node) {
+        guard !line.address.ip.isEmpty, line.address.port > 0 else { return nil }
+        self.init(host: line.address.ip, port: line.address.port, announcedName: line.address.hostname)
+    }
+}

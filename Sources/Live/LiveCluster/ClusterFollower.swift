@@ -207,15 +207,15 @@ struct ClusterFollower {
         addresses[addressID]?.identity = nil
         addresses[addressID]?.configuration = nil
         if let id = polled.id, nodes[id]?.addressID == addressID {
-            let kind: ObservedSilence.Kind =
-                switch failure {
-                case .refused: .refused
-                case .timeout, .unusable: .timeout
-                case .unreachable: nodes[id]?.silenceKind ?? .timeout
-                }
-            let isRefusal = if case .unusable = failure { true } else { false }
-            recordSilence(
-                addressID, kind, isRefusal: isRefusal, ObservedInterval(after: asked, before: failed), &output)
+            let attempt = ObservedInterval(after: asked, before: failed)
+            switch failure {
+            case .refused: recordSilence(addressID, .refused, attempt, &output)
+            case .closedBehindTunnel: recordSilence(addressID, .refused, isNoticedLate: true, attempt, &output)
+            case .timeout: recordSilence(addressID, .timeout, attempt, &output)
+            case .unreachable: recordSilence(addressID, nodes[id]?.silenceKind ?? .timeout, attempt, &output)
+            case .tunnelLost where nodes[id]?.silence != nil: break
+            case .unusable, .tunnelLost: recordSilence(addressID, .timeout, isRefusal: true, attempt, &output)
+            }
         }
         updatePolledAddresses(&output)
         finish(&output)
@@ -240,8 +240,8 @@ struct ClusterFollower {
 
     /// Records a new or changed silence. `isRefusal` means that the server rejects the recorder, not a closed port.
     private mutating func recordSilence(
-        _ addressID: AddressID, _ kind: ObservedSilence.Kind, isRefusal: Bool = false, _ attempt: ObservedInterval,
-        _ output: inout Output
+        _ addressID: AddressID, _ kind: ObservedSilence.Kind, isRefusal: Bool = false, isNoticedLate: Bool = false,
+        _ attempt: ObservedInterval, _ output: inout Output
     ) {
         guard let id = addresses[addressID]?.id, var node = nodes[id], node.addressID == addressID else { return }
         let isNewRefusal = isRefusal && node.silence?.isRefusal == false
@@ -249,7 +249,7 @@ struct ClusterFollower {
             var earliestStart = node.lastFailure
             if node.silence == nil { earliestStart = node.lastPoll?.after ?? attempt.after }
             // A closed connection is detected at once, however long ago the last poll was.
-            if kind == .refused, node.silence == nil {
+            if kind == .refused, node.silence == nil, !isNoticedLate {
                 earliestStart = max(earliestStart, attempt.before - max(interval, ClusterFollower.maxAnswerTime))
             }
             let interval = ObservedInterval(after: earliestStart, before: attempt.before).ordered
@@ -382,14 +382,6 @@ struct ClusterFollower {
             if case .change = entry { continue }
             output.isUnusualActivity = entry.isUnusualActivity(since: nil)
         }
-    }
-}
-
-extension ServerAddress {
-    /// A node's address according to the cluster; nil if it is unknown.
-    init?(of line: ClusterView.Node) {
-        guard !line.address.ip.isEmpty, line.address.port > 0 else { return nil }
-        self.init(host: line.address.ip, port: line.address.port, announcedName: line.address.hostname)
     }
 }
 

@@ -23,6 +23,9 @@ struct FollowedNode {
     private var lastStatusQuery: [StatusSource: Int64] = [:]
     private var volatileRecordedAt: [StatusSource: Int64] = [:]
 
+    /// These are recorded only once they have had another value.
+    private static let unrecordedValues: [String: String] = [ObservedStatus.shuttingDown: "0"]
+
     var silenceKind: ObservedSilence.Kind? { silence?.kind }
 
     /// The interval between the previous reply from that source and this one, which is then remembered.
@@ -37,7 +40,7 @@ struct FollowedNode {
     mutating func changed(
         _ fields: [ObservedServer.Setting], from source: StatusSource, _ interval: ObservedInterval, _ id: NodeName
     ) -> ObservedStatus? {
-        let changed = fields.filter { status[$0.name] != $0.value }
+        let changed = fields.filter { (status[$0.name] ?? Self.unrecordedValues[$0.name]) != $0.value }
         let isVolatile = changed.allSatisfy { StatusFields.volatileFields.contains($0.name) }
         let longAgo = Int64.min / 2
         let isDue = interval.before - volatileRecordedAt[source, default: longAgo] >= StatusFields.volatileInterval

@@ -13,10 +13,10 @@ package final class KubernetesPods: Sendable {
     private static let timeout = Duration.seconds(20)
 
     /// - Parameter kubectl: its path, or its name in PATH.
-    package init(selector: String, namespace: String?, kubectl: String = "kubectl") {
+    package init(selector: String, namespace: String?, kubectl: String = "kubectl", options: [String] = []) {
         var arguments = [kubectl, "get", "pods", "--selector", selector, "--output", "json"]
         if let namespace { arguments += ["--namespace", namespace] }
-        self.arguments = arguments
+        self.arguments = arguments + options
     }
 
     /// All callbacks run on this object's thread. A failed kubectl call is retried.

@@ -126,7 +126,7 @@ package final class LiveRecorder: Sendable {
             startedAt: WallClock.microseconds, interval: options.interval.microseconds, isRedacted: options.redacts)
         var connection = connection
         connection.connectTimeout = options.connectTimeout
-        connection.replyTimeout = options.replyTimeout
+        connection.replyTimeout = connection.tunnel == nil ? options.replyTimeout : TunnelEvidence.replyTimeout
         let core = try await queue.run { [connection] in
             let core = RecorderCore(
                 queue: queue, origin: origin, options: options, connection: connection,

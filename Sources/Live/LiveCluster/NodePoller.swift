@@ -37,6 +37,9 @@ final class NodePoller {
     private var awaitedSince: Duration?
     /// Before Redis 7.0, CONFIG GET takes only one directive.
     private var asksDirectivesSingly = false
+    /// By its last INFO.
+    private var isMaster = false
+    private var tunnelEvidence = TunnelEvidence()
 
     init(addressID: ClusterFollower.AddressID, core: RecorderCore) {
         self.addressID = addressID
@@ -100,6 +103,9 @@ final class NodePoller {
             return
         }
         self.connection = connection
+        if let report = tunnelEvidence.connected(at: .now) {
+            core.failed(addressID, report.failure, .reset, asked: report.asked, at: report.failed)
+        }
         isLoading = false
         hasSettings = false
         asksDirectivesSingly = false
@@ -127,8 +133,27 @@ final class NodePoller {
         // The recorder itself did not run for much of the time limit, so the timeout is no evidence about the server.
         if case .timeout(_, let limit) = error, waited < min(limit, core.silenceAfter) / 2 { return connect() }
         awaitedSince = nil
-        let failure = PollFailure(error)
-        core.failed(addressID, failure, error, asked: asked)
+        guard let tunnel = core.connectionOptions.tunnel, let address = core.address(of: addressID) else {
+            core.failed(addressID, PollFailure(error), error, asked: asked)
+            return reconnect(after: PollFailure(error))
+        }
+        let bound = Bound(self, to: queue)
+        Task { [queue] in
+            let isBroken: Bool = await tunnel.hasBroken(to: address)
+            if case .timeout = error { tunnel.discard(to: address) }
+            queue.execute { bound.value.failedInTunnel(error, isBroken: isBroken, asked: asked) }
+        }
+    }
+
+    private func failedInTunnel(_ error: RedisError, isBroken: Bool, asked: Instant) {
+        guard !isStopped else { return }
+        if let report = tunnelEvidence.failed(error, isTunnelBroken: isBroken, asked: asked, now: .now) {
+            core.failed(addressID, report.failure, error, asked: report.asked, at: report.failed)
+        }
+        reconnect(after: PollFailure(error))
+    }
+
+    private func reconnect(after failure: PollFailure) {
         // The core may have stopped this poller in response.
         guard !isStopped else { return }
         let bound = Bound(self, to: queue)
@@ -150,7 +175,10 @@ final class NodePoller {
         guard !isStopped else { return }
         let now = Instant.now
         if let pendingSince = pollSentAt ?? connectingSince {
-            if waited > core.silenceAfter { core.overdue(addressID, asked: pendingSince) }
+            // A delay in a tunnel is judged when it times out.
+            if waited > core.silenceAfter, core.connectionOptions.tunnel == nil {
+                core.overdue(addressID, asked: pendingSince)
+            }
         } else if connection != nil {
             poll(now)
             if now >= configurationDue { askConfiguration() }
@@ -173,6 +201,7 @@ final class NodePoller {
             // Subtract half an interval, so that a tick that comes slightly early still sends the query.
             clusterInfoDue = now + (max(core.interval, NodePoller.shortestClusterInfoInterval) - core.interval / 2)
             queries.append(.clusterInfo)
+            if core.watchesShutdowns, isMaster { queries.append(.shutdown) }
         }
         if now >= roleAndInfoDue {
             roleAndInfoDue = now + core.statusInterval
@@ -238,6 +267,7 @@ final class NodePoller {
         switch result {
         case .success(let reply):
             if query == .nodes {
+                tunnelEvidence.noteReply(after: reply.receivedAt - reply.sentAt)
                 pollSentAt = nil
                 awaitedSince = nil
             }
@@ -266,12 +296,17 @@ final class NodePoller {
         case .info:
             let info = InfoReply(bytes: reply.value.bytes ?? [], keeping: StatusFields.usedInfoFields)
             isLoading = info.isStarting
+            isMaster = info["role"] == "master"
             core.answered(addressID, .identity(ServerIdentity(info)), reply)
             var fields = info.fields(StatusFields.info)
             if hasSettings, let error = writeCheck.field(info, at: reply.receivedAt) { fields.append(error) }
             core.answered(addressID, .status(.info, fields), reply)
         case .role:
             core.answered(addressID, .status(.role, RoleReply.fields(reply.value)), reply)
+        case .shutdown:
+            let isShuttingDown: Bool = InfoReply(bytes: reply.value.bytes ?? [])["shutdown_in_milliseconds"] != nil
+            let field = ObservedServer.Setting(name: ObservedStatus.shuttingDown, value: isShuttingDown ? "1" : "0")
+            core.answered(addressID, .status(.shutdown, [field]), reply)
         }
     }
 
@@ -285,30 +320,10 @@ final class NodePoller {
             core.answered(addressID, .identity(ServerIdentity(InfoReply(""))), reply)
             // The result of an earlier INFO is no longer valid.
             if writeCheck.hasChecked { core.answered(addressID, .status(.info, [WriteCheck.unknown]), reply) }
+        case .shutdown: isMaster = false
         case .clusterInfo, .role: break
         }
     }
-}
-
-/// The repeated commands, which are encoded only once.
-private enum PollQuery {
-    case nodes, clusterInfo, info, role
-
-    var command: RESPCommand {
-        switch self {
-        case .nodes: PollQuery.nodesCommand
-        case .clusterInfo: PollQuery.clusterInfoCommand
-        case .info: PollQuery.infoCommand
-        case .role: PollQuery.roleCommand
-        }
-    }
-
-    private static let nodesCommand = RESPCommand("CLUSTER", "NODES")
-    private static let clusterInfoCommand = RESPCommand("CLUSTER", "INFO")
-    private static let infoCommand = RESPCommand("INFO")
-    private static let roleCommand = RESPCommand("ROLE")
-    static let allDirectives = RESPCommand(["CONFIG", "GET"] + StatusFields.directives)
-    static let singleDirectives = StatusFields.directives.map { RESPCommand("CONFIG", "GET", $0) }
 }
 
 /// Collects the answers to CONFIG GET.
@@ -339,15 +354,4 @@ private final class ConfigurationAnswers {
 extension TimedReply {
     var sentAt: Instant { Instant(nanoseconds: Int64(sent)) }
     var receivedAt: Instant { Instant(nanoseconds: Int64(received)) }
-}
-
-extension PollFailure {
-    init(_ error: RedisError) {
-        switch error {
-        case .refused, .reset, .closed: self = .refused
-        case .timeout: self = .timeout
-        case .unreachable: self = .unreachable
-        case .tls, .auth, .unexpectedPeer, .protocol, .server: self = .unusable(error.description)
-        }
-    }
 }

@@ -1,4 +1,5 @@
 import Recording
+import RedisClient
 package import RedisCluster
 
 /// One server's reply, as the follower needs it.
@@ -14,7 +15,7 @@ enum PollAnswer {
     case loading([UInt8]?)
 }
 
-enum StatusSource: Int, CaseIterable { case clusterInfo, info, role }
+enum StatusSource: Int, CaseIterable { case clusterInfo, info, role, shutdown }
 
 /// The server's process and program, from INFO.
 package struct ServerIdentity: Equatable {
@@ -30,7 +31,7 @@ package struct ServerIdentity: Equatable {
 }
 
 /// Why a server could not be polled.
-enum PollFailure {
+enum PollFailure: Equatable {
     /// The connection was refused or closed.
     case refused
     case timeout
@@ -38,4 +39,19 @@ enum PollFailure {
     case unreachable
     /// The server rejected us or sent an unexpected reply. Carries its message.
     case unusable(String)
+    /// The tunnel has failed, which says nothing about the server.
+    case tunnelLost
+    /// The server's port is closed. It may have been so since its last answer.
+    case closedBehindTunnel
+}
+
+extension PollFailure {
+    init(_ error: RedisError) {
+        switch error {
+        case .refused, .reset, .closed: self = .refused
+        case .timeout: self = .timeout
+        case .unreachable: self = .unreachable
+        case .tls, .auth, .unexpectedPeer, .protocol, .server: self = .unusable(error.description)
+        }
+    }
 }

@@ -14,6 +14,8 @@ final class RecorderCore {
     let configurationInterval: Duration
     /// A server counts as silent once a reply has taken this long.
     let silenceAfter: Duration
+    /// Whether masters are asked at each poll if they are shutting down. A recorder that runs for months saves that.
+    let watchesShutdowns: Bool
     private let origin: Instant
     /// The number of addresses that are tried first. They have the lowest address IDs.
     private var seedCount = 0
@@ -62,6 +64,7 @@ final class RecorderCore {
         statusInterval = options.statusInterval
         configurationInterval = options.configurationInterval
         silenceAfter = options.silenceAfter
+        watchesShutdowns = options.idleInterval == nil
         follower = ClusterFollower(interval: options.interval.microseconds)
         redactor = options.redacts ? Redactor() : nil
     }
@@ -153,7 +156,10 @@ final class RecorderCore {
         return output.isNews
     }
 
-    func failed(_ addressID: ClusterFollower.AddressID, _ failure: PollFailure, _ error: RedisError, asked: Instant) {
+    func failed(
+        _ addressID: ClusterFollower.AddressID, _ failure: PollFailure, _ error: RedisError, asked: Instant,
+        at failed: Instant = .now
+    ) {
         let address = address(of: addressID)
         // The first TLS failure is not reported: a joining node's host name may still arrive and match its certificate.
         let isFirstTLSFailure =
@@ -164,7 +170,7 @@ final class RecorderCore {
         }
         let mayStillAnswer = if case .timeout = error { .now - origin < Self.seedPatience } else { false }
         if !mayStillAnswer { noteFailureOfSeed(addressID, error.description) }
-        handle(follower.failed(addressID, failure, asked: time(asked), failed: time(.now)), from: addressID)
+        handle(follower.failed(addressID, failure, asked: time(asked), failed: time(failed)), from: addressID)
         let since = failedAddresses[addressID]?.since ?? asked
         failedAddresses[addressID] = (since, error)
         if !summary.nodes.isEmpty, .now - since >= RecorderCore.missingAfter { reportMissing(addressID) }

@@ -28,15 +28,16 @@ package struct KubernetesObjects: @unchecked Sendable {
     private static let timeout = Duration.seconds(60)
 
     /// - Parameters:
-    ///   - selector: the label selector of the servers' pods.
+    ///   - selector: the label selector of the servers' pods; nil selects all.
+    ///   - options: further options for kubectl.
     ///   - namespace: the pods' namespace; nil uses kubectl's default.
     /// - Throws: LiveClusterError with kubectl's message if it fails or finds no such pod.
     package static func read(
-        selector: String, namespace: String?, kubectl: String = "kubectl"
+        selector: String?, namespace: String?, kubectl: String = "kubectl", options common: [String] = []
     ) throws(LiveClusterError) -> KubernetesObjects {
         let namespaceOption = namespace.map { ["--namespace", $0] } ?? []
         func list(_ kinds: [String], _ options: [String]) throws(Kubectl.Failure) -> [JSONObject] {
-            let command = [kubectl, "get", kinds.joined(separator: ","), "--output", "json"] + options
+            let command = [kubectl, "get", kinds.joined(separator: ","), "--output", "json"] + options + common
             let answer = try Kubectl.answer(command, timeout: timeout)
             let object = try? UntypedJSON(parsing: answer).value as? JSONObject
             guard let items = object?["items"] as? [JSONObject] else {
@@ -44,11 +45,15 @@ package struct KubernetesObjects: @unchecked Sendable {
             }
             return items
         }
+        let selectorOption: [String] = selector.map { ["--selector", $0] } ?? []
         let servers: [JSONObject]
-        do { servers = try list(["pods"], namespaceOption + ["--selector", selector]) } catch {
+        do { servers = try list(["pods"], namespaceOption + selectorOption) } catch {
             throw .noAnswer(["\(error)"])
         }
-        guard !servers.isEmpty else { throw .noAnswer(["kubectl lists no pods for the selector \(selector)"]) }
+        guard !servers.isEmpty else {
+            let scope: String = selector.map { "for the selector \($0)" } ?? "in this namespace; choose another with -n"
+            throw .noAnswer(["kubectl lists no pods \(scope)"])
+        }
         var items: [JSONObject] = []
         var problems: [String] = []
         func add(_ kinds: [String], _ options: [String]) {
@@ -79,6 +84,35 @@ package struct KubernetesObjects: @unchecked Sendable {
     }
 
     private var pods: [JSONObject] { items.filter { $0.kind == "Pod" } }
+
+    /// The same objects, with the pods of these names as the servers.
+    package func selecting(_ isServer: (String) -> Bool) -> KubernetesObjects {
+        KubernetesObjects(items, selected: Set(pods.map(\.name).filter(isServer)), problems: problems)
+    }
+
+    package var selectedPods: [PodObservation] {
+        pods.filter { selected.contains($0.name) }.map { pod in
+            PodObservation(
+                name: pod.name, worker: pod.object("spec")["nodeName"] as? String,
+                phase: pod.object("status").string("phase"), addresses: Array(pod.addresses))
+        }
+    }
+
+    /// A selector for the selected pods and their replacements.
+    package var commonLabels: String {
+        let labels: [Set<String>] = pods.filter { selected.contains($0.name) }.map { pod in
+            let all: [String: String] = pod.object("metadata", "labels").compactMapValues { $0 as? String }
+            return Set(all.filter { !$0.key.hasSuffix("-hash") }.map { "\($0.key)=\($0.value)" })
+        }
+        return labels.reduce(labels.first ?? []) { $0.intersection($1) }.sorted().joined(separator: ",")
+    }
+
+    /// A List in which to look for the servers. It may have passwords, so it must not be saved.
+    package func dump(ofSelectedOnly: Bool) -> String {
+        if ofSelectedOnly, let text = text(members: [], password: nil) { return text }
+        let list: JSONObject = ["apiVersion": "v1", "kind": "List", "items": items]
+        return (try? UntypedJSON(list).text()) ?? ""
+    }
 
     /// The addresses of all pods.
     var addresses: Set<String> { Set(pods.flatMap(\.addresses)) }

@@ -16,6 +16,7 @@ struct RoundTrips: Sendable {
     static func measure(
         _ members: [ClusterContact.Member], probes: Int, over time: Duration, options: ConnectionOptions
     ) async -> RoundTrips {
+        guard options.tunnel == nil else { return RoundTrips() }
         let localAddresses = ownAddresses()
         func isLocal(_ ip: String) -> Bool { isLoopback(ip) || localAddresses.contains(ip) }
         // A pod that is reached through loopback is behind a tunnel, such as a port-forward, and is not measured.

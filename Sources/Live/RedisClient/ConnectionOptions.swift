@@ -10,6 +10,8 @@ package struct ConnectionOptions: Sendable {
     package var tls: TLS?
     package var credentials: Credentials?
     package var limits: RESPLimits
+    /// Nil connects to the servers' own addresses.
+    package var tunnel: (any Tunnel)?
 
     package init(
         connectTimeout: Duration = .seconds(5), replyTimeout: Duration = .seconds(5), tls: TLS? = nil,

@@ -43,7 +43,9 @@ package final class RedisConnection: Sendable {
         let handshake = Handshake(credentials: options.credentials) { command in
             await RedisConnection.send([command], through: transport.requests)[0]
         }
-        let plainTextProbe = options.tls.map { probePlainText($0, of: transport.requests, address) }
+        // A server with TLS resets the probe's connection, which would end a port forward.
+        let probedTLS: TLS? = options.tunnel == nil ? options.tls : nil
+        let plainTextProbe = probedTLS.map { probePlainText($0, of: transport.requests, address) }
         defer { plainTextProbe?.cancel() }
         do throws(RedisError) {
             return RedisConnection(address: address, greeting: try await handshake.greet(), transport: transport)
@@ -57,7 +59,9 @@ package final class RedisConnection: Sendable {
         _ address: ServerAddress, _ options: ConnectionOptions, _ queue: EventQueue,
         _ onPush: @escaping @Sendable (RESPValue) -> Void
     ) async throws(RedisError) -> Transport {
-        let socket = try await Dialer.connect(to: address, within: options.connectTimeout, on: queue)
+        var entrance: ServerAddress = address
+        if let tunnel = options.tunnel { entrance = try await tunnel.entrance(to: address) }
+        let socket = try await Dialer.connect(to: entrance, within: options.connectTimeout, on: queue)
         let roundTrip = handshakeRoundTrip(of: socket)
         let closed = Promise()
         let result = await withCheckedContinuation { continuation in

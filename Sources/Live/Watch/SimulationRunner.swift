@@ -5,6 +5,7 @@ import OperatingSystem
 import Recording
 import RedisClient
 import Synchronization
+import Wording
 
 /// Runs the simulations of `rehearse watch`: the forecast of the cluster, and the replay of each incident.
 ///
@@ -209,7 +210,12 @@ final class SimulationRunner: Sendable {
                 accepting: [0, 2, 3], limits: .short)
             let replay = SavedResultFile(stem + ".json")
             if let word = replay?["verdict"].text, ["agrees", "disagrees"].contains(word) { verdict.word = word }
-            verdict.sentence = summary?.sentence(forecast: Self.predictedDowntime(in: replay)) ?? ""
+            let recording = replay?["recordings"].list.first
+            let forecast = Self.range(of: recording?["forecast"]["downtimeOfWorstShard"])
+            verdict.sentence = summary?.sentence(forecast: forecast) ?? ""
+            if forecast == nil, let replayed = Self.range(of: recording?["downtime"]["predictedForWorstShard"]) {
+                verdict.sentence += "; replayed \(Phrase.interval(low: replayed.low * 1e9, high: replayed.high * 1e9))"
+            }
             if verdict.word == "undecided" {
                 verdict.sentence +=
                     "; " + (replay?["reasons"].list.first?.text ?? "there is too little data to compare")
@@ -228,11 +234,9 @@ final class SimulationRunner: Sendable {
         listener.verdict(verdict)
     }
 
-    /// The 5th and 95th percentiles of the forecast downtime of the shard that is down longest, in seconds; nil if the
-    /// recording can't be replayed.
-    private static func predictedDowntime(in replay: SavedResultFile?) -> (low: Double, high: Double)? {
-        let forecast = replay?["recordings"].list.first?["downtime"]["predictedForWorstShard"]
-        guard let low = forecast?["p5"].number, let high = forecast?["p95"].number else { return nil }
+    /// The 5th and 95th percentiles of a prediction, in seconds.
+    private static func range(of prediction: SavedResultFile?) -> (low: Double, high: Double)? {
+        guard let low = prediction?["p5"].number, let high = prediction?["p95"].number else { return nil }
         return (low / 1000, high / 1000)
     }
 

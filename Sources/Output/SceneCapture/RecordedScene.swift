@@ -71,7 +71,8 @@ package struct RecordedScene {
         case .view(let snapshot): new = snapshot.view.nodes
         case .change(let change): new = change.lines
         case .silence(let silence):
-            service.states[observer] = silence.kind
+            // A server that the recorder can't ask may still serve its clients.
+            if !silence.isRefusal { service.states[observer] = silence.kind }
             return nil
         case .status(let status):
             guard let state = status.fields.first(where: { $0.name == "cluster_state" }) else { return nil }

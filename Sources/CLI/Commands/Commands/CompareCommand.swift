@@ -3,6 +3,7 @@ import ArgumentParser
 import FoundationEssentials
 import LiveCluster
 import ModelFile
+import ModelSources
 import Recording
 import RedisClient
 import RedisCluster
@@ -24,27 +25,31 @@ struct CompareCommand: ParsableCommand {
         abstract: "Compare a fault on a live cluster with its forecast.",
         discussion: """
             EXAMPLES
+              kubectl rehearse compare -n staging --report drill.html
               rehearse compare 10.0.0.7:6379
               rehearse compare 10.0.0.7:6379 my-cluster --scenario freeze-master --report live.html
 
             Prints a forecast and the command that injects the fault, and records the cluster. You run that command in
             another terminal: Rehearse sends only read-only commands. The recording ends when the scenario's last fault
             has happened and the cluster has recovered, or at the scenario's horizon, which counts from the first sign
-            of a fault. If there is no such sign, as with light packet loss, end it with Ctrl-C. The result shows each
-            stage next to its forecast, as in `rehearse replay`.
+            of a fault. If there is no such sign, as with light packet loss, end it with Ctrl-C. The result judges the
+            forecast, and divides any difference between Kubernetes and the servers.
 
             Without a model, one is imported into memory. With a model, the servers' settings replace those that it
-            only assumes, and its other differences from the cluster are listed first.
+            only assumes, and its other differences from the cluster are listed first. Earlier recordings among the
+            arguments supply the timings of pods.
 
             EXIT STATUS
-              0    the recording matches the simulation
-              2    it does not match, or --fail-on drift finds a difference
+              0    the recording matches the forecast and the replay
+              2    it rules out either, or --fail-on drift finds a difference
               3    there is too little data to decide
-              69   no server responds
+              69   some server can't be reached
             """.reflowed)
 
-    @Argument(help: ArgumentHelp("Any server of the cluster. (default port: 6379)", valueName: "host:port"))
-    var node: ServerAddress
+    @Argument(
+        help: ArgumentHelp(
+            "Any server of the cluster, unless ports are forwarded. (default port: 6379)", valueName: "host:port"))
+    var firstWord: String?
 
     @OptionGroup var system: OptionalModel
 
@@ -76,11 +81,45 @@ struct CompareCommand: ParsableCommand {
 
     @OptionGroup var reporting: ReportOptions
 
+    @Option(
+        help: ArgumentHelp(
+            "The label selector of the pods, if the namespace has several clusters.", valueName: "selector"))
+    var kubernetes: String?
+
+    @OptionGroup(title: "Port forwards") var forwarding: ForwardOptions
+
+    /// With port forwards, the first argument belongs to the model, and the namespace needs no chart.
+    private var modelOptions: ModelOptions {
+        var options: ModelOptions = system.options
+        guard forwarding.portForward else { return options }
+        if let firstWord { options.words.insert(firstWord, at: 0) }
+        if options.chartOptions.chart == nil { options.chartOptions.namespace = nil }
+        return options
+    }
+
+    /// Nil with port forwards.
+    private func address() throws -> ServerAddress? {
+        guard !forwarding.portForward, let firstWord else {
+            try forwarding.validate(hasAddress: firstWord?.contains(/:\d+$/) == true, command: "compare")
+            return nil
+        }
+        let word: String = PrintableText.line(of: firstWord)
+        guard !FileManager.default.fileExists(atPath: ShippedModels.path(firstWord)) else {
+            throw ValidationError(
+                "\(word) is a file or a folder, not a server: put HOST:PORT first, or run kubectl rehearse compare "
+                    + "-n NAMESPACE. For a recording, use rehearse replay")
+        }
+        guard let address = ServerAddress(firstWord) else { throw ValidationError("\(word) is not a valid HOST:PORT") }
+        return address
+    }
+
     func validate() throws {
         guard (1000...1_000_000).contains(runCount) else {
             throw ValidationError("--runs \(runCount) is out of range: use 1000 to 1000000")
         }
-        try system.chartOptions.validate(values: system.values)
+        _ = try address()
+        if kubernetes != nil, !forwarding.portForward { throw ValidationError("--kubernetes needs --port-forward") }
+        try modelOptions.chartOptions.validate(values: system.values)
         if gate.condition != nil, !hasModel {
             throw ValidationError("--fail-on drift needs a model: add it after HOST:PORT")
         }
@@ -91,12 +130,14 @@ struct CompareCommand: ParsableCommand {
 
     /// A single word that names no file is a scenario, unless `--scenario` names one.
     private var words: PositionalArguments {
-        PositionalArguments(system.words, ifNone: scenario == nil ? "" : nil)
+        PositionalArguments(modelOptions.words, ifNone: scenario == nil ? "" : nil)
     }
 
     private var paths: [String] { words.paths.filter { !$0.isEmpty } }
 
-    private var hasModel: Bool { !paths.allSatisfy(Self.isScenarioFile) || system.chartOptions.chart != nil }
+    private var hasModel: Bool {
+        !paths.allSatisfy { RecordingFiles.areAt($0) || Self.isScenarioFile($0) } || system.chartOptions.chart != nil
+    }
 
     private static func isScenarioFile(_ path: String) -> Bool {
         guard path != "-", !SourceFile.isPiped(path), let file = try? SourceFile.read(path) else { return false }
@@ -107,24 +148,34 @@ struct CompareCommand: ParsableCommand {
     func run() throws {
         // Check that the files can be written before the user injects a fault.
         let writer = try reporting.writer()
-        let connection = try connection.options()
+        // Errors in the model's files come before any connection.
+        let input: ClusterInput? = hasModel ? try modelOptions.inputBesideScenario() : nil
+        let written = try input.map { (input: $0, loaded: try $0.read()) }
+        let cluster: ComparedCluster = try connect()
+        defer { cluster.forwarded?.forwards.close() }
         do {
-            let (model, nodeTimeout) = try readModel(connection)
+            let replies: Recording = try cluster.firstReplies()
+            try refuseExistingOutput()
+            let (model, nodeTimeout) = try readModel(written, of: cluster, replies)
             let scenario = try model.scenario(named: words.scenario(or: scenario))
-            let differences = model.lines(width: Console.width)
-            CompareSession.print(differences.isEmpty ? [] : differences + [""])
+            let access: FaultCommand.Access = try access(to: cluster, model, replies)
+            let learned: [String] =
+                model.loaded.learnedTimings.map { Phrase.wrapped($0.sentence, width: Console.width) } ?? []
+            let introduction: [String] = model.lines(width: Console.width) + learned
+            CompareSession.print(introduction.isEmpty ? [] : introduction + [""])
             let forecast = try forecast(scenario, with: model)
             let interval = polling.interval.nanoseconds
             let initial = CompareProgress(
                 scenario, model: model.loaded.model, forecast: forecast, interval: interval, nodeTimeout: nodeTimeout,
-                client: self.connection.client, width: Console.width)
+                access: access, width: Console.width)
             let session = CompareSession(
-                node: node, interval: interval, connection: connection,
+                cluster: cluster, interval: interval,
                 destination: LiveRecorder.Destination(path: output, mode: force ? .replace : .create))
             let progress = try AsynchronousWork.run { try await session.run(initial) }
+            cluster.forwarded?.forwards.close()
             // Ctrl-C may have ended the recording. This resets `isRequested`, so that the replay can run.
             Interruption.install()
-            try replayAndReport(model, ForecastText(forecast), progress, writer)
+            try replayAndReport(model, of: cluster, forecast, progress, writer)
         } catch let error as RecordingError {
             Console.error(error.description)
             throw ExitCode(ResultStream.writeFailure)
@@ -146,28 +197,52 @@ struct CompareCommand: ParsableCommand {
         throw ExitCode(ResultStream.writeFailure)
     }
 
-    /// The model, and the servers' node timeout in ms. Errors in the model's files come before any connection.
-    private func readModel(_ connection: ConnectionOptions) throws -> (ComparedModel, nodeTimeout: Int64) {
-        let input = hasModel ? try system.options.inputBesideScenario() : nil
-        let written = try input?.read()
-        let replies = try ComparedModel.firstReplies(of: node, connection)
-        try refuseExistingOutput()
-        let cluster: SystemModel
+    private func connect() throws -> ComparedCluster {
+        let options: ConnectionOptions = try connection.options()
+        if let address = try address() { return ComparedCluster(at: address, options) }
+        return ComparedCluster(
+            try ForwardedCluster(
+                forwarding, selector: kubernetes, namespace: system.chartOptions.namespace,
+                overrides: system.overrides, connection: options))
+    }
+
+    private func access(to cluster: ComparedCluster, _ model: ComparedModel, _ replies: Recording) throws
+        -> FaultCommand.Access
+    {
+        var access = FaultCommand.Access(client: connection.client, kubectlOptions: cluster.forwarded?.kubectlOptions)
+        if model.loaded.model.kubernetes == nil {
+            guard cluster.forwarded == nil else {
+                throw ValidationError(
+                    "this model has no pods: leave it out to import the cluster, or add its manifests")
+            }
+            access.serversInContainers = try cluster.serversInContainers(among: replies)
+        }
+        if cluster.forwarded?.mayDeletePods == false {
+            Console.error("warning: you lack the permission to delete pods here, so someone else must inject the fault")
+        }
+        return access
+    }
+
+    /// The model, and the servers' node timeout in ms.
+    private func readModel(
+        _ written: (input: ClusterInput, loaded: LoadedModel)?, of cluster: ComparedCluster, _ replies: Recording
+    ) throws -> (ComparedModel, nodeTimeout: Int64) {
+        let live: SystemModel
         do {
-            cluster = try Reconstruction(replies, base: ReplayInputs([], at: [], written, nil, []).model).model
+            live = try Reconstruction(replies, base: ReplayInputs([], at: [], written?.loaded, nil, []).model).model
         } catch {
-            Console.error("\(node): the cluster is not ready for a fault: \(error.description)")
+            Console.error("\(cluster.name): the cluster is not ready for a fault: \(error.description)")
             throw ExitCode(ReplayCommand.tooLittleData)
         }
         let model =
-            if let input, let written {
-                try ComparedModel(input, written, replies: replies, keepsAssumptions: gate.condition != nil)
+            if let written {
+                try ComparedModel(
+                    written.input, written.loaded, replies: replies, keepsAssumptions: gate.condition != nil)
             } else {
                 try ComparedModel(
-                    importing: node, connection, scenarioFiles: paths, overrides: system.overrides,
-                    demand: system.demand.file)
+                    importing: cluster, beside: paths, overrides: system.overrides, demand: system.demand.file)
             }
-        return (model, cluster.conf.nodeTimeout)
+        return (model, live.conf.nodeTimeout)
     }
 
     /// Forecasts the scenario with the cluster's settings, and prints the effect of the model's differences.
@@ -194,7 +269,8 @@ struct CompareCommand: ParsableCommand {
 
     /// Compares the finished recording with the simulation, prints the result, and exits with its status.
     private func replayAndReport(
-        _ model: ComparedModel, _ forecast: ForecastText, _ live: CompareProgress, _ writer: ReportWriter?
+        _ model: ComparedModel, of cluster: ComparedCluster, _ forecast: LiveForecast, _ live: CompareProgress,
+        _ writer: ReportWriter?
     ) throws {
         if !progress.isQuiet, live.hasSeenFault {
             Console.error("simulating the recorded fault \(Phrase.count(runCount, "time"))")
@@ -203,7 +279,7 @@ struct CompareCommand: ParsableCommand {
         // Without a fault there is nothing to forecast, so don't keep the user waiting.
         if !live.hasSeenFault { options.runCount = 100 }
         var inputs = ReplayInputs(
-            [output], at: [output], model.loaded, hasModel ? system.options.model : nil, model.input.absoluteOverrides)
+            [output], at: [output], model.loaded, hasModel ? modelOptions.model : nil, model.input.absoluteOverrides)
         inputs.drift = model.survey
         let recording = try inputs.read(output)
         let replay = try RecordingReplay(recording, base: inputs.model, held: inputs.held, options: options)
@@ -212,15 +288,23 @@ struct CompareCommand: ParsableCommand {
         let report = ReplayReport(
             comparison: comparison, paths: [output], inputs: inputs, options: options, unreadable: 0,
             scene: RecordedScene(recording, replay))
-        var result = gate.applied(to: report.result)
-        if !hasModel { result.environment = "imported from \(node)" }
+        var result: ReplayResult = report.result
+        let forecaster = FaultForecaster(
+            model.withClusterSettings(forecast.scenario)?.model ?? model.loaded.model, options: options)
+        if live.isPlanned, live.hasSeenFault {
+            result.setForecasts([ModelForecast(forecast, of: recording, replay, by: forecaster)])
+            result.judgeForecast()
+        } else {
+            result.setForecasts([ModelForecast(of: recording, replay, by: forecaster)])
+        }
+        result = gate.applied(to: result)
+        if !hasModel { result.environment = "imported from \(cluster.name)" }
         CompareSession.print([""])
         OutputFormat.table.print(result)
-        if let difference = forecast.difference(from: replay, isPlanned: live.isPlanned) {
-            CompareSession.print([""] + Phrase.wrapped(difference, width: Console.width))
-        }
+        let lesson = DrillLesson(recording: output, scenario: forecast.scenario.name, model: model, cluster: cluster)
+        CompareSession.print(lesson.lines(width: min(110, Console.width)))
         try writer?.write(result)
         if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }
-        try gate.finish(result, comparison.judgement.verdict)
+        try gate.finish(result, result.verdict == .disagrees ? .disagrees : comparison.judgement.verdict)
     }
 }

@@ -24,6 +24,8 @@ struct CompareModelsCommand: ParsableCommand {
     @Argument(help: "The second model's directory.")
     var second: String
 
+    @OptionGroup var recordings: RecordingArguments
+
     @Option(
         help: "The scenario to run. (default: every scenario that both models have)",
         completion: ModelCompletion.scenarios)
@@ -45,7 +47,7 @@ struct CompareModelsCommand: ParsableCommand {
 
     func run() throws {
         let input = try ClusterInput(
-            [first, second].map(ShippedModels.path), overrides: overrides, demand: demand.file,
+            [first, second].map(ShippedModels.path) + recordings.paths, overrides: overrides, demand: demand.file,
             host: Terminal(isQuiet: runs.progress.isQuiet))
         let withHistory = try demand.history.added(to: input, ofCluster: [input.paths[0]])
         let options = StudyOptions(withHistory, seed: runs.random.seed, threads: runs.threadCount)

@@ -1,6 +1,7 @@
 import Answers
 import ArgumentParser
 import Assessment
+import ModelSources
 import Reports
 import Requests
 import Results
@@ -71,11 +72,15 @@ struct DiffCommand: ParsableCommand {
 
     @OptionGroup var work: WorkOption
 
+    /// Recordings apply to both versions.
+    private var recordings: [String] { options.system.words.filter(RecordingFiles.areAt) }
+    private var sides: [String] { options.system.words.filter { !RecordingFiles.areAt($0) } }
+
     func validate() throws {
         if let shards, shards < 1 || patch.folder == nil {
             throw ValidationError("--shards needs a positive number, and --patch FOLDER")
         }
-        let arguments = options.system.words
+        let arguments: [String] = sides
         let comparesWithDump = arguments.count == 1 && !on.isEmpty
         guard arguments.count == 2 || comparesWithDump else {
             throw ValidationError(
@@ -93,14 +98,14 @@ struct DiffCommand: ParsableCommand {
         let gate = try DiffGate(failOn: failOn, accept: accept, policy: policy, clients: libraries.presets)
         let system = options.system
         let sharedInput = try ClusterInput(
-            on.map(ShippedModels.path), overrides: system.overrides, demand: system.demand.file,
+            on.map(ShippedModels.path) + recordings, overrides: system.overrides, demand: system.demand.file,
             host: Terminal(isQuiet: options.progress.isQuiet))
         let chart = system.chartOptions.source(values: system.values)
-        let running = on.isEmpty ? system.words.prefix(1).map(ShippedModels.path) : nil
+        let running = on.isEmpty ? sides.prefix(1).map(ShippedModels.path) : nil
         let values = try options.values(for: system.demand.history.added(to: sharedInput, ofCluster: running))
         defer { work.report(values) }
         var survey = DiffSurvey(
-            values, sides: chart == nil ? system.words.map(ShippedModels.path) : system.words)
+            values, sides: chart == nil ? sides.map(ShippedModels.path) : sides)
         survey.chart = chart
         survey.isStrict = strict
         survey.gate = gate

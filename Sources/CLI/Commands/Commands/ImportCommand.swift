@@ -20,7 +20,7 @@ struct ImportCommand: ParsableCommand {
         discussion: """
             EXAMPLES
               rehearse import 10.0.0.7:6379 -o my-cluster
-              rehearse import 10.0.0.7:6379 -o my-cluster --kubernetes app=redis --namespace prod
+              kubectl rehearse import -n prod -o my-cluster
               rehearse import 10.0.0.7:6379 -o my-cluster --history http://localhost:9090
 
             Discovers all servers from the given addresses and queries each one. Writes environment.yaml, redis.conf and
@@ -46,7 +46,7 @@ struct ImportCommand: ParsableCommand {
             """.reflowed)
 
     @Argument(help: ArgumentHelp("One or more servers of the cluster. (default port: 6379)", valueName: "host:port"))
-    var nodes: [ServerAddress]
+    var nodes: [ServerAddress] = []
 
     @Option(name: .shortAndLong, help: ArgumentHelp("The directory to write the model to.", valueName: "directory"))
     var output: String
@@ -77,10 +77,12 @@ struct ImportCommand: ParsableCommand {
 
     @OptionGroup var connection: ConnectionArguments
 
+    @OptionGroup(title: "Port forwards") var forwarding: ForwardOptions
+
     @OptionGroup var history: HistoryOptions
 
     func validate() throws {
-        guard !nodes.isEmpty else { throw ValidationError("specify at least one server, as HOST:PORT") }
+        try forwarding.validate(hasAddress: !nodes.isEmpty, command: "import")
         guard !output.isEmpty else { throw ValidationError("specify a directory for the model") }
         guard (1_000_000_000...3_600_000_000_000).contains(watch.nanoseconds) else {
             throw ValidationError("--watch is out of range: use 1s to 1h")
@@ -91,7 +93,9 @@ struct ImportCommand: ParsableCommand {
         guard (0...10_000).contains(sample) else {
             throw ValidationError("--sample \(sample) is out of range: use 0 to 10000")
         }
-        if namespace != nil, kubernetes == nil { throw ValidationError("--namespace needs --kubernetes") }
+        if namespace != nil, kubernetes == nil, !forwarding.portForward {
+            throw ValidationError("--namespace needs --kubernetes")
+        }
         if history.historyWindow != nil, history.source == nil {
             throw ValidationError("--history-window needs --history")
         }
@@ -121,6 +125,14 @@ struct ImportCommand: ParsableCommand {
         let seeds = nodes
         let connectionOptions = try connection.options()
         let importOptions = options
+        if let cluster = try forwarding.open(selector: kubernetes, namespace: namespace, connectionOptions) {
+            defer { cluster.forwards.close() }
+            return try AsynchronousWork.runUnlessInterrupted {
+                try await LiveModel.read(
+                    cluster.seeds, as: name, objects: cluster.objects, options: importOptions,
+                    connection: cluster.connection)
+            }
+        }
         let objects = try kubernetes.map { selector throws(LiveClusterError) in
             try KubernetesObjects.read(selector: selector, namespace: namespace)
         }

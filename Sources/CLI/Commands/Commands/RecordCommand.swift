@@ -1,6 +1,7 @@
 import ArgumentParser
 import FoundationEssentials
 import Glibc
+import LiveCluster
 import Recording
 import RedisClient
 
@@ -13,6 +14,7 @@ struct RecordCommand: ParsableCommand {
             EXAMPLES
               rehearse record 10.0.0.7:6379 -o kill.jsonl --watch
               rehearse record 10.0.0.7:6379 -o kill.jsonl --note "kill -9 of the first master, by hand"
+              kubectl rehearse record -n prod -o delete.jsonl
 
             Discovers all servers from the given addresses, polls each one, and appends every change to the output file.
             It stops on Ctrl-C, on SIGTERM or after --duration, and sends only read-only commands. Each line that you
@@ -23,7 +25,7 @@ struct RecordCommand: ParsableCommand {
     static let noAnswer: Int32 = 69
 
     @Argument(help: ArgumentHelp("One or more servers of the cluster. (default port: 6379)", valueName: "host:port"))
-    var nodes: [ServerAddress]
+    var nodes: [ServerAddress] = []
 
     @Option(name: .shortAndLong, help: ArgumentHelp("The file to record to.", valueName: "file"))
     var output: String
@@ -58,6 +60,8 @@ struct RecordCommand: ParsableCommand {
 
     @OptionGroup var connection: ConnectionArguments
 
+    @OptionGroup(title: "Port forwards") var forwarding: ForwardOptions
+
     func validate() throws {
         if let duration, duration.nanoseconds <= 0 { throw ValidationError("--duration must be greater than zero") }
         if append, force { throw ValidationError("--append and --force can't be used together") }
@@ -65,15 +69,19 @@ struct RecordCommand: ParsableCommand {
             throw ValidationError(
                 "--append and --redact can't be used together: the earlier pseudonyms were not saved")
         }
-        if namespace != nil, kubernetes == nil { throw ValidationError("--namespace needs --kubernetes") }
-        guard !nodes.isEmpty else { throw ValidationError("specify at least one server, as HOST:PORT") }
+        if namespace != nil, kubernetes == nil, !forwarding.portForward {
+            throw ValidationError("--namespace needs --kubernetes")
+        }
+        try forwarding.validate(hasAddress: !nodes.isEmpty, command: "record")
     }
 
     func run() throws {
         let fileExisted = FileManager.default.fileExists(atPath: output)
         do {
             let options = try connection.options()
-            let session = RecordSession(self, connection: options)
+            let forwarded = try forwarding.open(selector: kubernetes, namespace: namespace, options)
+            defer { forwarded?.forwards.close() }
+            let session = RecordSession(self, connection: options, forwarded: forwarded)
             try AsynchronousWork.run { try await session.run() }
         } catch let error as RecordingError {
             let wouldOverwrite = fileExisted && !append && !force

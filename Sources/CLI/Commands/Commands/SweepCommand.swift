@@ -33,6 +33,8 @@ struct SweepCommand: ParsableCommand {
     @Argument(help: "A model directory or an experiment file.")
     var model: String?
 
+    @OptionGroup var recordings: RecordingArguments
+
     @Option(
         name: .shortAndLong, help: ArgumentHelp("An experiment file; - is standard input.", valueName: "experiment")
     )
@@ -136,7 +138,8 @@ struct SweepCommand: ParsableCommand {
         let file = try experimentPath.map { try ExperimentFile.read($0, in: files) }
         let modelName = file.map(Self.model(of:)) ?? model
         let input = try ClusterInput(
-            modelName.map { [ShippedModels.path($0)] } ?? [], overrides: (file?.overrides ?? []) + overrides,
+            modelName.map { [ShippedModels.path($0)] + recordings.paths } ?? [],
+            overrides: (file?.overrides ?? []) + overrides,
             demand: demand.file, chart: chart.source(values: values), files: files,
             host: Terminal(isQuiet: runs.progress.isQuiet))
         let commandLineFactors = try Factor.read(vary, option: "--vary")

@@ -21,21 +21,21 @@ struct CompareProgress: Sendable {
     private var printedFaults: [Int: Set<Int64>] = [:]
     /// The index of the first step whose command was not printed yet.
     private var nextStep = 0
+    private var hasNotedTrouble = false
     /// False once the faults have turned out not to be those of the scenario.
     private(set) var isPlanned = true
 
     /// - Parameters:
     ///   - interval: the polling interval, ns.
     ///   - nodeTimeout: the servers' own, ms.
-    ///   - client: redis-cli with this cluster's connection options.
     init(
         _ scenario: Scenario, model: SystemModel, forecast: LiveForecast, interval: Int64, nodeTimeout: Int64,
-        client: String, width: Int
+        access: FaultCommand.Access, width: Int
     ) {
         self.scenario = scenario
         self.width = width
         text = ForecastText(forecast)
-        command = FaultCommand(scenario: scenario, model: model, client: client)
+        command = FaultCommand(scenario: scenario, model: model, access: access)
         // `begin` sets the time of the start.
         comparison = LiveComparison(header: Recording.Header(startedAt: 0, interval: interval / 1000), base: model)
         let podReturn = model.kubernetes == nil ? nil : forecast[.cleared].quantile(0.95) ?? 0
@@ -66,9 +66,17 @@ struct CompareProgress: Sendable {
     /// - Parameter now: ns after `begin`.
     mutating func advance(with entries: [Recording.Entry], to now: Int64, prompts isPrompting: Bool = true) -> [String]
     {
-        for entry in entries { state.add(entry) }
+        var lines: [String] = []
+        for entry in entries {
+            if case .silence(let silence) = entry, silence.isRefusal {
+                lines += say(
+                    "The recorder has lost its connection to \(state.name(of: silence.observer)), and tries again.")
+            } else {
+                state.add(entry)
+            }
+        }
         let stages = comparison.take(entries)
-        var lines = newFaults()
+        lines += newFaults()
         // Several servers may be hit one by one, so the faults are judged only once they have an effect, or are over.
         let isJudged = !stages.isEmpty || (phase != .disturbed && hasSeenFault && !comparison.steps.isEmpty)
         if isJudged, isPlanned, !isFinished, !text.forecast.covers(comparison) {
@@ -79,10 +87,13 @@ struct CompareProgress: Sendable {
         let isComparable = isPlanned && !comparison.showsNetworkFault && comparison.steps.first?.action.kind != .order
         lines += stages.map { text.line(for: $0, isComparable: isComparable) }
         guard !isFinished else { return lines }
-        let previous = phase
         let faults = comparison.showsNetworkFault ? [] : comparison.steps.map(\.action)
         phase = tracker.phase(at: now, of: state, faults: faults, isPlanned: isPlanned)
-        if previous == .beforeFault, hasSeenFault, comparison.steps.isEmpty {
+        // Through a port forward, a server's peers show its stop up to 2 s before the recorder can.
+        if !hasNotedTrouble, let faultTime = tracker.faultTime, now - faultTime > 2_500_000_000,
+            comparison.steps.isEmpty
+        {
+            hasNotedTrouble = true
             lines += say("The cluster shows trouble, although no server has stopped.")
         }
         if isPrompting, isPlanned, !isFinished, let faultTime = tracker.faultTime {

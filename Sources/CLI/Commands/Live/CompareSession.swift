@@ -7,10 +7,9 @@ import Wording
 /// The live phase of `rehearse compare`. It records the cluster, and prints the lines of a `CompareProgress` until
 /// that has seen enough.
 struct CompareSession: Sendable {
-    let node: ServerAddress
+    let cluster: ComparedCluster
     /// The interval at which the servers are polled, in ns.
     let interval: Int64
-    let connection: ConnectionOptions
     let destination: LiveRecorder.Destination
 
     /// The interval between checks of the recording.
@@ -22,8 +21,10 @@ struct CompareSession: Sendable {
         var options = RecordingOptions()
         options.interval = .nanoseconds(interval)
         let recorder = try await LiveRecorder.start(
-            seeds: [node], options: options, connection: connection, to: destination,
+            seeds: cluster.seeds, options: options, connection: cluster.connection, to: destination,
             observer: LiveObserver(entries: inbox.add, problem: { Console.error($0) }))
+        let pods: KubernetesPods? = cluster.forwarded?.followPods(for: recorder)
+        defer { pods?.stop() }
         // Closing the inbox ends the loop below. `recorder.stop()` then throws the recorder's error.
         let failureWatcher = Task { do { try await recorder.wait() } catch { inbox.close() } }
         defer { failureWatcher.cancel() }

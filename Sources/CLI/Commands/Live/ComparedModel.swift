@@ -1,5 +1,4 @@
 import Answers
-import ArgumentParser
 import InputFields
 import LiveCluster
 import LiveModel
@@ -27,28 +26,31 @@ struct ComparedModel {
     /// The differences from the cluster; nil if there is no survey.
     private(set) var check: ModelCheck?
 
+    var isImported: Bool { survey == nil }
+
     /// Imports a model into memory. No keys are sampled, and nothing is written.
     init(
-        importing node: ServerAddress, _ connection: ConnectionOptions, scenarioFiles: [String], overrides: [String],
+        importing cluster: ComparedCluster, beside otherFiles: [String], overrides: [String],
         demand: String?
     ) throws {
         var brief = ImportOptions()
         brief.watch = .seconds(1)
         brief.probes = 20
         brief.sample = 0
-        let model = try AsynchronousWork.run { [brief] in
-            try await LiveModel.read([node], as: "\(node)", options: brief, connection: connection)
+        let model = try AsynchronousWork.runUnlessInterrupted { [brief] in
+            try await LiveModel.read(
+                cluster.seeds, as: cluster.name, objects: cluster.forwarded?.objects, options: brief,
+                connection: cluster.connection)
         }
-        if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }
         for remark in model.remarks { Console.error("note: \(remark)") }
         var files = InputFiles()
-        let paths = model.files.map { "\(node)/\($0.name)" }
+        let paths = model.files.map { "\(cluster.name)/\($0.name)" }
         for (path, file) in zip(paths, model.files) {
             files.generated[path] = GeneratedText(
-                SourceFile(path: path, text: file.text), title: "\(node)", editedFile: path)
+                SourceFile(path: path, text: file.text), title: cluster.name, editedFile: path)
         }
         input = try ClusterInput(
-            paths + scenarioFiles, overrides: overrides, demand: demand, files: files, host: Terminal())
+            paths + otherFiles, overrides: overrides, demand: demand, files: files, host: Terminal())
         loaded = try input.loadForSimulation()
     }
 
@@ -118,20 +120,6 @@ struct ComparedModel {
             "Read from the servers, in place of the model's assumptions: \(replaced.joined(separator: ", "))."
         let read = replaced.isEmpty ? [] : Phrase.wrapped(sentence, width: width)
         return read + ModelCheckText(check).lines(width: width)
-    }
-
-    /// Polls until every server has answered, or for two seconds. Throws if the address or the password is wrong.
-    static func firstReplies(of node: ServerAddress, _ connection: ConnectionOptions) throws -> Recording {
-        let recording = try AsynchronousWork.run {
-            let inbox = EntryInbox()
-            let recorder = try await LiveRecorder.start(
-                seeds: [node], connection: connection, observer: LiveObserver(entries: inbox.add))
-            let entries = await inbox.takeFirstReplies()
-            try await recorder.stop()
-            return Recording(header: Recording.Header(startedAt: 0, interval: 0), entries: entries)
-        }
-        if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }
-        return recording
     }
 }
 

@@ -7,7 +7,7 @@ final class EntryInbox: Sendable {
     private let state = Mutex((entries: [Recording.Entry](), isClosed: false))
 
     /// The longest wait for servers that don't answer.
-    private static let patience: Duration = .seconds(2)
+    private static let patience: Duration = .seconds(3)
 
     func add(_ new: [Recording.Entry]) { state.withLock { $0.entries += new } }
 
@@ -22,21 +22,24 @@ final class EntryInbox: Sendable {
     func takeFirstReplies() async -> [Recording.Entry] {
         var entries: [Recording.Entry] = []
         let deadline = ContinuousClock.now + Self.patience
-        while !Self.hasAllServers(entries), ContinuousClock.now < deadline, !Interruption.isRequested {
+        while entries.isEmpty || !Self.silentServers(in: entries).isEmpty, ContinuousClock.now < deadline,
+            !Interruption.isRequested
+        {
             try? await Task.sleep(for: .milliseconds(50))
             entries += take()
         }
         return entries
     }
 
-    private static func hasAllServers(_ entries: [Recording.Entry]) -> Bool {
+    /// The servers that have not answered, although they have an address and are not marked as FAIL.
+    static func silentServers(in entries: [Recording.Entry]) -> Set<NodeName> {
         var listed = Set<NodeName>()
         var answered = Set<NodeName>()
         for case .view(let seen) in entries {
-            listed.formUnion(seen.view.nodes.filter { !$0.flags.has(.fail) }.map(\.id))
+            listed.formUnion(seen.view.nodes.filter { !$0.flags.has([.fail, .handshake, .noAddress]) }.map(\.id))
         }
         for case .server(let server) in entries { answered.insert(server.id) }
-        return !listed.isEmpty && listed.isSubset(of: answered)
+        return listed.subtracting(answered)
     }
 
     /// Marks the end of the recording.

@@ -8,18 +8,26 @@ import Wording
 
 /// The commands that inject a scenario's steps into a live cluster, for its owner to run.
 struct FaultCommand: Sendable {
+    /// How the user reaches the servers.
+    struct Access: Sendable {
+        /// redis-cli with this cluster's connection options.
+        let client: String
+        /// The options with which kubectl has found the pods; nil if it was not used.
+        var kubectlOptions: [String]?
+        var serversInContainers: Set<NodeName> = []
+    }
+
     private let scenario: Scenario
     /// Used to tell whether the servers are pods.
     private let model: SystemModel
-    /// redis-cli with this cluster's connection options.
-    private let client: String
+    private let access: Access
     /// The servers that have failed so far, in order, each with the first slot that it owned.
     private var victims: [(id: NodeName, slot: Int?)] = []
 
-    init(scenario: Scenario, model: SystemModel, client: String) {
+    init(scenario: Scenario, model: SystemModel, access: Access) {
         self.scenario = scenario
         self.model = model
-        self.client = client
+        self.access = access
     }
 
     mutating func noteVictim(_ id: NodeName, in state: LiveClusterState) {
@@ -38,7 +46,11 @@ struct FaultCommand: Sendable {
         var lines = ["Now \(verb) \(victim.displayName)\(role(of: target, in: state)) in another terminal:", ""]
         lines += victim.commands(action).map { "    " + $0 }
         guard pods == nil, action.endsProcess else { return lines }
-        lines += ["", "If it runs in a container, use docker or kubectl instead: its process ID is not the host's."]
+        if access.serversInContainers.isEmpty {
+            lines += [
+                "", "If it runs in a container, use docker or kubectl instead: its process ID is not the host's.",
+            ]
+        }
         if let delay = action.duration { lines.append("Start it again after \(Phrase.setting(Double(delay))).") }
         return lines
     }
@@ -59,7 +71,7 @@ struct FaultCommand: Sendable {
         switch target {
         case .process, .pod: true
         // A pod on the host network shares its address with other pods, so the address does not identify it.
-        case .masters(count: 1), .replicas(count: 1): !(pods?.usesHostNetwork ?? false)
+        case .masters(count: 1), .replicas(count: 1): access.kubectlOptions != nil || pods?.usesHostNetwork != true
         case .sameAs(let step), .successorOf(let step):
             step < index && !(pods?.usesHostNetwork ?? false)
                 && scenario.timeline[...step].allSatisfy { earlier in
@@ -84,16 +96,34 @@ struct FaultCommand: Sendable {
     }
 
     private func victim(_ target: Target, in state: LiveClusterState) -> (any FaultVictim)? {
-        let address = server(target, in: state).flatMap { state.servers[$0]?.found?.address }
-        guard let pods else { return address.map { ProcessVictim(address: $0, client: client) } }
+        let found: ObservedServer? = server(target, in: state).flatMap { state.servers[$0]?.found }
+        let address: NodeAddress? = found?.address
+        guard let pods else {
+            return found.map {
+                ProcessVictim(
+                    address: $0.address, client: access.client,
+                    isInContainer: access.serversInContainers.contains($0.id))
+            }
+        }
         let identity: PodVictim.Identity? =
             switch target {
             case .pod(let name): .name(name)
             case .process(let number): .name(pods.roster.name(of: number))
-            default: address.map { .address($0.ip) }
+            default: found.map { Self.identity(of: $0, in: state) }
             }
         let port = address?.port ?? model.conf.port
-        return identity.map { PodVictim(identity: $0, port: port, deployment: pods, cli: RedisCLI(model)) }
+        return identity.map {
+            PodVictim(
+                identity: $0, port: port, deployment: pods, cli: RedisCLI(model), kubectlOptions: access.kubectlOptions)
+        }
+    }
+
+    /// The recorder may reach a server through a Service, so the pod's address is the one that its peers list.
+    private static func identity(of server: ObservedServer, in state: LiveClusterState) -> PodVictim.Identity {
+        if let pod = server.pod { return .name(pod) }
+        let peers: [NodeName] = state.servers.keys.filter { $0 != server.id }.sorted()
+        let listed: [String] = peers.compactMap { state.servers[$0]?.view?[server.id]?.address.ip }
+        return .address(listed.first { !$0.isEmpty } ?? server.address.ip)
     }
 
     /// The server that the target selects, or one that it may select.

@@ -17,12 +17,20 @@ struct ProcessVictim: FaultVictim {
     let address: NodeAddress
     /// redis-cli with this cluster's connection options.
     let client: String
+    /// Its process ID is 1, which on the host is the init process.
+    let isInContainer: Bool
 
     var displayName: String { "\(address.ip):\(address.port)" }
 
     func commands(_ action: Action) -> [String] {
         let client = RedisCLI.at(host: address.ip, port: "\(address.port)", client: client)
         if case .failover(_, let mode) = action { return ["\(client) \(mode.command)"] }
+        if isInContainer {
+            return [
+                action.signalScript { "docker kill --signal \($0) CONTAINER" } + "     # its container's name",
+                "# If it is a pod, press Ctrl-C, and run kubectl rehearse compare -n NAMESPACE instead.",
+            ]
+        }
         let findPID = "p=$(\(client) INFO server | sed -n 's/^process_id:\\([0-9]*\\).*/\\1/p')"
         return ["\(findPID); \(action.signalScript { "kill -\($0) $p" })     # on that server's host"]
     }
@@ -40,6 +48,7 @@ struct PodVictim: FaultVictim {
     let port: Int
     let deployment: KubernetesDeployment
     let cli: RedisCLI
+    let kubectlOptions: [String]?
 
     var displayName: String {
         switch identity {
@@ -53,10 +62,10 @@ struct PodVictim: FaultVictim {
         case .deletePod(_, let grace):
             // Without --force, kubectl changes a grace period of 0 to 1.
             let graceOptions = grace.map { " --grace-period=\($0)\($0 == 0 ? " --force" : "")" } ?? ""
-            return ["kubectl delete pod \(name)\(namespace)\(graceOptions)"]
+            return ["kubectl delete pod \(name)\(options)\(graceOptions)"]
         case .failover(_, let mode):
             let container = Phrase.shellQuoted(deployment.containers[0].name)
-            return ["kubectl exec \(name)\(namespace) -c \(container) -- \(cli.inContainer()) \(mode.command)"]
+            return ["kubectl exec \(name)\(options) -c \(container) -- \(cli.inContainer()) \(mode.command)"]
         default: return signalCommands(action)
         }
     }
@@ -72,7 +81,7 @@ struct PodVictim: FaultVictim {
             }
         let containers = Set(deployment.containers.map(\.name)).sorted().joined(separator: "|")
         return [
-            "kubectl get pods \(podSelector)\(namespace) --output wide     # shows \(shownFacts); "
+            "kubectl get pods \(podSelector)\(options) --output wide     # shows \(shownFacts); "
                 + "on that worker, as root:",
             "c=$(crictl ps --quiet --name '^(\(containers))$' --label io.kubernetes.pod.name=\(podName))",
             "p=$(crictl inspect --output go-template --template '{{.info.pid}}' $c)",
@@ -80,8 +89,9 @@ struct PodVictim: FaultVictim {
         ]
     }
 
-    /// The ` --namespace NAME` option with its leading space; empty for `default`, which leaves the choice to kubectl.
-    private var namespace: String {
+    /// kubectl's options, with a leading space. A model in the namespace `default` leaves the choice to kubectl.
+    private var options: String {
+        if let kubectlOptions { return kubectlOptions.map { " \(Phrase.shellQuoted($0))" }.joined() }
         let namespace = deployment.roster.namespace
         return namespace == "default" ? "" : " --namespace \(Phrase.shellQuoted(namespace))"
     }
@@ -91,7 +101,7 @@ struct PodVictim: FaultVictim {
         switch identity {
         case .name(let name): Phrase.shellQuoted(name)
         case .address(let ip):
-            "$(kubectl get pods\(namespace) --field-selector status.podIP=\(ip) "
+            "$(kubectl get pods\(options) --field-selector status.podIP=\(ip) "
                 + "--output jsonpath='{.items[0].metadata.name}')"
         }
     }

@@ -3,7 +3,7 @@ import Reports
 import SystemModel
 import Wording
 
-/// The forecast of `compare` in words: before the fault, beside each stage, and against the replay's forecast.
+/// The forecast of `compare` in words: before the fault, and beside each stage.
 struct ForecastText: Sendable {
     let forecast: LiveForecast
 
@@ -55,36 +55,5 @@ struct ForecastText: Sendable {
             "These options change the forecast for \(subject) from \(Self.median(before)) to \(Self.median(after)).",
             "The forecast below is for the cluster's values.",
         ]
-    }
-
-    /// Explains why the result's forecast is not the one before the fault; nil if nothing can be compared.
-    ///
-    /// - Parameter isPlanned: whether the recorded faults are those of the scenario.
-    func difference(from replay: RecordingReplay, isPlanned: Bool) -> String? {
-        let steps = replay.scenario.steps
-        guard replay.isRepeatable, let first = steps.first else { return nil }
-        guard isPlanned else {
-            return "The forecast before the fault was for \(forecast.scenario.name). This result simulates the fault "
-                + "that was recorded instead."
-        }
-        let isPromoted = replay.stages.contains { $0.stage == .promoted && $0.wasReached }
-        let promotion = isPromoted ? "\(Self.median(forecast[.promoted])) to the promotion, and " : ""
-        let reason: String
-        if first.action.kind == .order, forecast[.failed].share >= 0.5 {
-            reason =
-                "The model has no handover before the server stops. This result includes the one that was recorded."
-        } else if first.action.kind == .order {
-            reason =
-                "It counted from your command, which a recording can't show. This result counts from the estimated "
-                + "start of the handover."
-        } else {
-            var facts = ["the server that was hit"]
-            if replay.isConditionedOnPings { facts.append("the times of the last pings") }
-            if steps.count > 1 { facts.append("the time of each step") }
-            if steps.contains(where: { $0.action.duration != nil }) { facts.append("the time of the return") }
-            reason = "That was for the scenario in general. This result takes \(Phrase.list(facts)) from the recording."
-        }
-        let downtime = forecast.downtime.share > 0 ? "\(Self.median(forecast.downtime)) of downtime" : "no recovery"
-        return "Before the fault, \(Phrase.count(forecast.runCount, "run")) forecast \(promotion)\(downtime). \(reason)"
     }
 }

@@ -14,14 +14,16 @@ struct RecordSession: Sendable {
     private let duration: Duration?
     private let notes: [String]
     private let pods: KubernetesPods?
+    private let forwarded: ForwardedCluster?
     /// The live display of --watch; nil without that flag.
     private let screen: WatchScreen?
 
-    init(_ command: RecordCommand, connection: ConnectionOptions) {
-        seeds = command.nodes
+    init(_ command: RecordCommand, connection: ConnectionOptions, forwarded: ForwardedCluster?) {
+        self.forwarded = forwarded
+        seeds = forwarded?.seeds ?? command.nodes
         options = RecordingOptions(
             interval: .nanoseconds(command.polling.interval.nanoseconds), redacts: command.redact)
-        self.connection = connection
+        self.connection = forwarded?.connection ?? connection
         let modeWithoutAppend: RecordingWriter.Mode = command.force ? .replace : .create
         destination = LiveRecorder.Destination(path: command.output, mode: command.append ? .append : modeWithoutAppend)
         duration = command.duration.map { .nanoseconds($0.nanoseconds) }
@@ -48,7 +50,7 @@ struct RecordSession: Sendable {
         for note in notes { try await recorder.note(note) }
         screen?.open()
         if screen == nil { Console.error("recording to \(destination.path); typed lines become notes, Ctrl-C stops") }
-        pods?.watch(pods: { recorder.show($0) }, problem: { recorder.report($0) })
+        let pods: KubernetesPods? = followPods(for: recorder)
         let noteReader = Task { await RecordSession.recordNotes(TypedNotes.lines(), to: recorder) }
         defer { noteReader.cancel() }
 
@@ -73,6 +75,12 @@ struct RecordSession: Sendable {
         }
         let summary = try await recorder.stop()
         Console.error(summaryLine(summary, after: ContinuousClock.now - start))
+    }
+
+    private func followPods(for recorder: LiveRecorder) -> KubernetesPods? {
+        if let forwarded { return forwarded.followPods(for: recorder) }
+        pods?.watch(pods: { recorder.show($0) }, problem: { recorder.report($0) })
+        return pods
     }
 
     /// Records the lines in the order in which they were typed, and reports any that can't be written.

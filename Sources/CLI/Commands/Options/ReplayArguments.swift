@@ -11,18 +11,22 @@ extension ReplayInputs {
         var paths = arguments
         let standard = ShippedModels.path(ReplayCommand.defaultModel)
         var modelPath = Self.isModel(standard) ? standard : nil
-        if let last = paths.last.map(ShippedModels.path), Self.isModel(last) {
-            modelPath = last
-            paths.removeLast()
+        // The model learns from any recordings that follow it.
+        var lessons: [String] = []
+        if let index = paths.lastIndex(where: { Self.isModel(ShippedModels.path($0)) }) {
+            modelPath = ShippedModels.path(paths[index])
+            lessons = Array(paths[(index + 1)...])
+            paths.removeSubrange(index...)
         }
         let isModelGiven = paths.count < arguments.count
         let recordings = try Self.recordings(at: paths)
-        let input = try modelPath.map { try ClusterInput([$0], overrides: overrides, host: Terminal()) }
+        let input = try modelPath.map { try ClusterInput([$0] + lessons, overrides: overrides, host: Terminal()) }
         let loaded = try input?.load()
         guard loaded != nil || overrides.isEmpty else {
             throw ValidationError("--set needs a model: add its directory after the recordings")
         }
         self.init(recordings, at: paths, loaded, modelPath, input?.absoluteOverrides ?? [])
+        self.arguments += lessons
         if isModelGiven, let input {
             drift = DriftSurvey(input, model: model)
         } else {
@@ -37,7 +41,9 @@ extension ReplayInputs {
         var known = Set<String>()
         let all = try paths.flatMap(recordings(at:))
             .filter { known.insert(URL(filePath: $0).resolvingSymlinksInPath().path).inserted }
-        guard !all.isEmpty else { throw ValidationError("no recording given: specify a file from rehearse record") }
+        guard !all.isEmpty else {
+            throw ValidationError("no recording given: specify a file from rehearse record, before any model")
+        }
         return all
     }
 

@@ -8,6 +8,21 @@ enum AsynchronousWork {
     static func run<Result: Sendable>(
         endedBy signals: [Int32] = [SIGINT, SIGTERM, SIGHUP], _ work: @escaping @Sendable () async throws -> Result
     ) throws -> Result {
+        try run(endedBy: signals, awaitsCancelled: true, work)
+    }
+
+    /// For work that only reads. A signal throws CancellationError at once, without a wait for the work's timeouts.
+    static func runUnlessInterrupted<Result: Sendable>(_ work: @escaping @Sendable () async throws -> Result) throws
+        -> Result
+    {
+        let result = Swift.Result { try run(endedBy: [SIGINT, SIGTERM, SIGHUP], awaitsCancelled: false, work) }
+        if Interruption.isRequested { throw CancellationError() }
+        return try result.get()
+    }
+
+    private static func run<Result: Sendable>(
+        endedBy signals: [Int32], awaitsCancelled: Bool, _ work: @escaping @Sendable () async throws -> Result
+    ) throws -> Result {
         Interruption.install(signals: signals)
         defer { Interruption.uninstall(signals: signals) }
         let box = ResultBox<Result>()
@@ -17,7 +32,9 @@ enum AsynchronousWork {
             done.signal()
         }
         while done.wait(timeout: .now() + .milliseconds(50)) == .timedOut {
-            if Interruption.isRequested { task.cancel() }
+            guard Interruption.isRequested else { continue }
+            task.cancel()
+            if !awaitsCancelled { break }
         }
         return try box.get()
     }

@@ -29,6 +29,7 @@ package enum ModelReader {
         let overrides = (input.observed + patchSettings).compactMap { Override($0, log: log) } + userOverrides
         // Stop here: a parse error would later look like missing input.
         try log.throwIfFailed()
+        let recordings: [NamedRecording] = try NamedRecording.all(among: directory.files.values)
         let environment = environmentNode(of: directory, overrides, log)
         guard let environment else {
             if let refusal = ForeignFormat.refusal(inFolder: directory.path) { throw ModelError([refusal]) }
@@ -55,6 +56,7 @@ package enum ModelReader {
         }
         let overrideWarnings = OverrideWarnings(model: loaded.model, hasWorkload: input.isForSizing || demand != nil)
         loaded.warnings = overrideWarnings.all(of: userOverrides) + loaded.warnings
+        loaded.warnings += recordings.compactMap { $0.warning(for: loaded.model) }
         loaded.today = input.today
         loaded.demand = demand?.advanced(to: input.today)
         let replies = WorkloadReplies(directory, model: loaded.model, isResized: file.isResized)

@@ -54,7 +54,7 @@ package struct PlannedChange {
             self.live = old + live
             self.old = []
         } else {
-            if live.isEmpty { return nil }
+            if live.allSatisfy(RecordingFiles.areAt) { return nil }
             self.live = live
             self.old = old
         }
@@ -67,7 +67,7 @@ package struct PlannedChange {
             return !object.key.isState && policy != "keep" && !keys.contains(where: object.key.matches)
         }.map(\.key)
         obstacles = after.obstacles
-        let running = try Side(live, in: files).objects
+        let running = try Side(live.filter { !RecordingFiles.areAt($0) }, in: files).objects
         self.shared =
             isPartial ? Self.completing(new[0], in: shared, with: before, except: running + after.objects) : shared
         isOldOutdated = running.contains { Self.hasDrifted($0, from: before, to: after) }

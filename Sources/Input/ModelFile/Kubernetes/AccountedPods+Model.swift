@@ -44,6 +44,8 @@ extension AccountedPods {
         if deployment.placement == nil { model.evidence.placement = .unknown }
         model.evidence.workers = manifests.objects.nodes.isEmpty ? .unknown : .manifest
         model.servers = servers
+        let recordings: [NamedRecording] = (try? NamedRecording.all(among: directory.files.values)) ?? []
+        LearnedTimings(recordings, for: model)?.apply(to: &model.environment)
         // Even if it matches no pod, CLUSTER NODES shows that the cluster exists.
         if let epoch = directory.listing?.initialState.currentEpoch, model.initialState.currentEpoch == nil,
             !fileAsWritten.isResized

@@ -102,7 +102,10 @@ package struct LoadedModel: Sendable {
         self.writtenConfiguration = writtenConfiguration
         self.editable = editable ?? EditableObjects(directory)
         locations = FindingLocations(directory, conf)
-        understood = ModelInterpretation.lines(of: model, conf: conf)
+        let learned = LearnedTimings((try? NamedRecording.all(among: directory.files.values)) ?? [], for: model)
+        understood =
+            ModelInterpretation.lines(of: model, conf: conf)
+            + [learned].compactMap(\.self).map { ModelStatement("recordings", $0.sentence) }
         assumed = notes.assumed + ModelInterpretation.defaults(of: model)
         guessed = ModelInterpretation.guesses(of: model)
         ignored = notes.ignored + directory.unread

@@ -30,7 +30,12 @@ extension LoadedModel {
                     source: line.location?.fileAndLine ?? "the files leave it open",
                     kind: .reader)
             }
-        return Assumption.Kind.allCases.flatMap { kind in (numbers + decisions).filter { $0.kind == kind } }
+        var all: [Assumption] = numbers + decisions
+        if let learnedTimings {
+            all.append(
+                Assumption(subject: "recordings", value: learnedTimings.sentence, source: "measured", kind: .stated))
+        }
+        return Assumption.Kind.allCases.flatMap { kind in all.filter { $0.kind == kind } }
     }
 }
 

@@ -14,7 +14,10 @@ extension FoundFiles {
         let files: InputFiles = input.patchedFiles
         let clusterPaths = try PatchIndex.cluster(among: input.paths, besides: patches)
         var paths: [String] = []
-        let arguments = Self.folder(expandedAs: clusterPaths).map { [$0] } ?? clusterPaths
+        let recordings: [String] = clusterPaths.count > 1 ? clusterPaths.filter(RecordingFiles.areAt) : []
+        let others: [String] = clusterPaths.filter { !recordings.contains($0) }
+        let folder: String? = Self.folder(expandedAs: clusterPaths)
+        let arguments: [String] = (folder.map { [$0] } ?? others) + recordings.flatMap(RecordingFiles.paths)
         for path in arguments where !paths.contains(path) {
             paths.append(path)
         }
@@ -25,7 +28,7 @@ extension FoundFiles {
             throw ModelError([
                 Diagnostic(
                     at: .start(of: directories[1]), "a second directory", "\(directories[0]) is already a model",
-                    instead: "pass only one directory, plus any extra files")
+                    instead: "pass only one directory, plus any extra files or folders of recordings (*.jsonl)")
             ])
         }
         if let directory = directories.first {
@@ -50,7 +53,7 @@ extension FoundFiles {
         else { return nil }
         let names = paths.map { String($0.dropFirst(prefix.count)) }
         let hasFoldersOrUnknownFiles = paths.contains { path in
-            FileKind(at: path) == .folder || hasUnknownExtension(path)
+            (FileKind(at: path) == .folder || hasUnknownExtension(path)) && !RecordingFiles.areAt(path)
         }
         // Reading a folder skips copies and backups, but a backup that is named explicitly must be read.
         guard hasFoldersOrUnknownFiles, !paths.contains(where: isBackup),
@@ -96,6 +99,7 @@ extension FoundFiles {
     /// Reads one named file, and decides from its content which kind of input it is.
     private mutating func add(_ path: String, _ log: DiagnosticLog) {
         guard let file = texts.source(at: path, isNamed: true, log) else { return }
+        if RecordingFiles.isOne(file) { return texts.unread.removeAll { $0.first.file == file.path } }
         if let refusal = ForeignFormat.refusal(of: file.path, lines: file.lines) { return log.add(refusal) }
         if takeHistory(file, log) { return }
         let firstObjectLine = file.lines.firstIndex { $0.hasPrefix("kind:") || $0.hasPrefix("apiVersion:") }

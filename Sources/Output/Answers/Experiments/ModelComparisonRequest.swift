@@ -17,7 +17,7 @@ package struct ModelComparisonRequest {
     private let scenario: String?
 
     /// - Parameters:
-    ///   - options: its input has a path for each model.
+    ///   - options: its input has a path for each model, and then any recordings.
     ///   - names: the two models as the user named them.
     ///   - scenario: nil for every scenario that both models have.
     package init(_ options: StudyOptions, names: (String, String), scenario: String?) {
@@ -56,7 +56,9 @@ package struct ModelComparisonRequest {
             var files: [InputFile] = []
             for name in scenarios {
                 for file in loaded.inputFiles(scenario: name) {
-                    let located = file.path == input.demand ? file : file.below(input.name)
+                    let isBeside =
+                        file.path == input.demand || input.paths.dropFirst().contains(where: file.path.hasPrefix)
+                    let located = isBeside ? file : file.below(input.paths[0])
                     if !files.contains(located) { files.append(located) }
                 }
             }
@@ -65,7 +67,7 @@ package struct ModelComparisonRequest {
     }
 
     private func load(_ path: String) throws -> Side {
-        let input = options.input.replacing(paths: [path])
+        let input = options.input.replacing(paths: [path] + options.input.paths.dropFirst(2))
         return Side(input: input, loaded: try input.loadForSimulation(scenario: scenario))
     }
 
@@ -76,7 +78,7 @@ package struct ModelComparisonRequest {
         let inputs = first.inputFiles(scenarios: names) + second.inputFiles(scenarios: names)
         let assumptionsOnlyOfSecond = second.loaded.assumptions.filter { !first.loaded.assumptions.contains($0) }
         let assumptions = first.loaded.assumptions + assumptionsOnlyOfSecond
-        var arguments = [firstName, secondName] + options.input.demandOption
+        var arguments = [firstName, secondName] + options.input.paths.dropFirst(2) + options.input.demandOption
         if let scenario { arguments += ["--scenario", scenario] }
         for statistic in statistics { arguments += ["--statistic", "\(statistic)"] }
         arguments += plan.arguments + ["--seed", "\(options.seed)"]

@@ -12,6 +12,9 @@ package struct DriftSurvey {
     private let model: SystemModel
     private var drifts: [ModelDrift] = []
     private var forecast: StageForecast?
+    private var forecaster: FaultForecaster?
+    /// For each replayed recording; nil if the model has learned from it.
+    private(set) var forecasts: [ModelForecast?] = []
 
     package init(_ input: ClusterInput, model: SystemModel) {
         self.input = input
@@ -22,11 +25,16 @@ package struct DriftSurvey {
         drifts.append(try ModelDrift(of: model, from: recording))
     }
 
-    /// Adds a recording. For the first one that differs from the model, it also forecasts the fault with that model.
+    /// Adds a recording and the model's forecast for it. The first one that differs from the model is also replayed
+    /// with the model's settings.
     package mutating func add(_ recording: Recording, _ replay: RecordingReplay, _ options: ReplayOptions)
         throws(ReplayError)
     {
         try add(recording)
+        let forecaster: FaultForecaster = forecaster ?? FaultForecaster(model, options: options)
+        self.forecaster = forecaster
+        let isLearned: Bool = LearnedTimings.areIn(model, from: recording.fingerprint)
+        forecasts.append(isLearned ? nil : ModelForecast(of: recording, replay, by: forecaster))
         guard forecast == nil, drifts.last?.differences.isEmpty == false else { return }
         forecast = replay.forecast(asWrittenIn: model, options: options)
     }
@@ -56,6 +64,22 @@ package struct DriftSurvey {
 }
 
 extension ReplayResult {
+    /// Sets the forecast for each recording; nil if the model has learned from it.
+    package mutating func setForecasts(_ forecasts: [ModelForecast?]) {
+        for (index, forecast) in zip(recordings.indices, forecasts) {
+            recordings[index].forecast = RecordingForecast(forecast)
+        }
+        forecastRuledOut = ModelForecast.objections(to: forecasts.compactMap(\.self))
+    }
+
+    /// Makes the result disagree if its forecast is ruled out.
+    package mutating func judgeForecast() {
+        guard let objections = forecastRuledOut, !objections.isEmpty else { return }
+        reasons = objections + (verdict == .agrees ? [] : reasons)
+        replayVerdict = verdict
+        verdict = .disagrees
+    }
+
     /// Adds the result of `--fail-on drift`. It passes only if every recording was read, and shows every setting.
     package mutating func addDriftGate() {
         guard let modelCheck else { return }
@@ -65,6 +89,11 @@ extension ReplayResult {
             condition.verdict = .failed
             let settings = Set(modelCheck.differences.map(\.setting)).sorted()
             condition.found = "the model differs from the cluster in \(Phrase.list(settings))"
+        } else if let reason = forecastRuledOut?.first {
+            condition.verdict = .failed
+            condition.found = reason
+        } else if recordings.contains(where: { $0.forecast?.learnedFromRecording == true }) {
+            condition.found = "a recording can't validate the timings that were learned from it"
         } else if !modelCheck.unknown.isEmpty {
             condition.found = "\(Phrase.count(modelCheck.unknown.count, "setting")) could not be compared"
         } else if unreadable > 0 || !complete {

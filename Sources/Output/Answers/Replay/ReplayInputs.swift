@@ -19,7 +19,7 @@ package struct ReplayInputs {
     /// The model's files, then the recordings that were read.
     private(set) var files: [InputFile]
     /// The arguments that name these inputs.
-    let arguments: [String]
+    package var arguments: [String]
     let assumptions: [Assumption]
     /// Nil unless the user has named a model.
     package var drift: DriftSurvey?
@@ -36,7 +36,9 @@ package struct ReplayInputs {
         self.overrides = overrides
         held = Set(overrides.compactMap { $0.split(separator: "=").first.map(String.init) })
         files = []
-        if let modelPath, let loaded { files = loaded.inputFiles(scenario: nil).map { $0.below(modelPath) } }
+        if let modelPath, let loaded {
+            files = loaded.inputFiles(scenario: nil).map { $0.path.hasSuffix(".jsonl") ? $0 : $0.below(modelPath) }
+        }
         arguments = paths + [modelPath].compactMap(\.self)
         assumptions = loaded?.assumptions ?? []
     }

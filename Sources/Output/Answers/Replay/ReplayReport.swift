@@ -52,6 +52,7 @@ package struct ReplayReport {
             bands: agreement.bands.map(band),
             scene: scene?.timeline, provenance: envelope.provenance)
         result.modelCheck = modelCheck
+        if let survey = inputs.drift { result.setForecasts(survey.forecasts) }
         return result
     }
 

@@ -42,12 +42,14 @@ extension ReplayedRecording {
             stages: replay.likelyStages.map(Self.stage),
             transitions: replay.findings.map { Self.transition($0, of: replay) },
             networkFault: scenario.networkFault?.kind.rawValue, downtime: Self.downtime(of: replay))
+        usesRecordedReturn = replay.usesRecordedReturn
     }
 
     private static func downtime(of replay: RecordingReplay) -> Downtime {
         let measured = replay.downtime
         var downtime = Downtime(
             measured: measured.total.inMilliseconds, margin: measured.margin.inMilliseconds, ended: measured.isOver)
+        downtime.observed = measured.isComplete
         if replay.isRepeatable {
             downtime.predicted = replay.predictedDowntime.inResults
             downtime.predictedForWorstShard = replay.predictedWorstShardDowntime.inResults

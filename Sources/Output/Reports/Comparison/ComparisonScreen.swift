@@ -138,6 +138,7 @@ package struct ComparisonScreen {
             }
         }
         var lines = paragraphs([notes.clusters.summary], .strong) + paragraphs(content.changes, indent: 2)
+        lines += paragraphs(Envelope.learned(in: result.basis.assumptions), .muted)
         lines += paragraphs([SettingsLine.text(command: result.command), notes.assumed], .muted)
         lines += paragraphs(notes.clusters.flatMap(\.costSentences))
         if !content.rows.isEmpty {

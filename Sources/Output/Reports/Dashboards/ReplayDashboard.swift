@@ -18,20 +18,23 @@ struct ReplayDashboard {
         let effect = ReplayHeadline.effectOfDifferences(in: result)
         var tone = agreement.tone
         // The first sentence becomes the verdict. If the model differs from the recorded cluster, that comes first.
-        let times: [String] = [DowntimeHeadline(result)?.text, headline?.text].compactMap(\.self)
+        let gap = ForecastGap(result: result)
+        let times: [String] = [DowntimeHeadline(result)?.text, headline?.text].compactMap(\.self) + gap.sentences
+        let agrees: Bool = result.verdict == .agrees && !result.isForecastRuledOut
         var sentences = result.isUndecidedByNetworkFault ? [agreement.verdict] + times : times + [agreement.verdict]
         var cards = wasCompared ? [stagesCard, transitionsCard] : []
         if let modelCheck, modelCheck.differs {
             tone = max(tone, .warn)
-            let problem = result.verdict == .agrees ? nil : agreement.verdict
+            let problem = agrees ? nil : agreement.verdict
             sentences = [modelCheck.heading] + times + [problem].compactMap(\.self)
             cards.insert(modelCheck.card(effect: [effect]), at: 0)
         } else if let modelCheck {
             cards.append(modelCheck.card(effect: []))
         }
-        if modelCheck?.differs != true || result.verdict != .agrees {
-            sentences += result.reasons.prefix(2).map(\.capitalizedFirst)
+        if modelCheck?.differs != true || !agrees {
+            sentences += result.leadingReasons.prefix(2).map(\.capitalizedFirst)
         }
+        if let advice = gap.advice { sentences.append(advice) }
         if let cause = result.pointsTo { sentences.append("It would fit better if \(cause.ifOnly)") }
         if result.unreadable > 0 {
             sentences.append("\(Phrase.count(result.unreadable, "recording")) could not be read or replayed")
@@ -44,6 +47,7 @@ struct ReplayDashboard {
 
     private var agreement: (tone: Tone, verdict: String) {
         let recordings = Phrase.count(result.recordings.count, "recording")
+        if result.isForecastRuledOut { return (.down, "The forecast disagrees with \(recordings)") }
         return switch result.verdict {
         case .agrees: (result.unreadable > 0 ? .unknown : .ok, "The simulation agrees with \(recordings)")
         case .disagrees: (.down, "The simulation disagrees with \(recordings)")
@@ -55,16 +59,17 @@ struct ReplayDashboard {
     private var downtimeTiles: [Tile] {
         guard let downtime = DowntimeHeadline(result) else { return [] }
         let forecast = downtime.forecast.map { Tile($0.medianText, "forecast \(downtime.subject)") }
-        return [Tile(downtime.measuredText, "measured \(downtime.subject)"), forecast].compactMap(\.self)
+        let replayed = downtime.replayed.map { Tile($0.medianText, "replayed \(downtime.subject)") }
+        return [Tile(downtime.measuredText, "measured \(downtime.subject)"), forecast ?? replayed].compactMap(\.self)
     }
 
     private var timeTiles: [Tile] {
-        guard let headline else { return downtimeTiles }
+        guard let headline, DowntimeHeadline(result)?.forecast == nil else { return downtimeTiles }
         let measured = Tile(headline.measuredText, "measured \(headline.subject)")
         guard let modelForecast = headline.modelForecast else {
-            return downtimeTiles.isEmpty ? [measured, Tile(headline.forecast.medianText, "forecast")] : downtimeTiles
+            return downtimeTiles.isEmpty ? [measured, Tile(headline.replayed.medianText, "replayed")] : downtimeTiles
         }
-        return [measured, Tile(modelForecast.medianText, "forecast of the model as written", .warn)]
+        return [measured, Tile(modelForecast.medianText, "replayed with the model as written", .warn)]
     }
 
     private func tiles(_ tone: Tone) -> [Tile] {
@@ -82,16 +87,16 @@ struct ReplayDashboard {
 
     // MARK: Stages
 
-    /// Each recording has its own forecast, so several recordings are compared by their medians.
+    /// Each recording has its own replay, so several recordings are compared by their medians.
     private var stagesCard: Card {
         guard result.recordings.count == 1, let recording = result.recordings.first, !recording.stages.isEmpty else {
-            let note = "The dot is the observed median after the fault, and the vertical mark is the forecast median."
+            let note = "The dot is the observed median after the fault, and the vertical mark is the replayed median."
             return Card(
                 "Failover stages", width: .half,
                 [BarChart(rows: result.stages.map(row), note: note, hasTimeAxis: true).markup])
         }
         let note =
-            "The dot is the observed time after the fault. The band is the forecast from p5 to p95, with its median."
+            "The dot is the observed time after the fault. The band is the replay from p5 to p95, with its median."
         let rows = recording.repeatable == false ? [] : recording.stages.map(row)
         return Card("Failover stages", width: .half, [BarChart(rows: rows, note: note, hasTimeAxis: true).markup])
     }
@@ -104,7 +109,7 @@ struct ReplayDashboard {
         let observedText = stage.observedMedian.map(Amounts.duration) ?? "none"
         let forecastText = stage.predictedMedian.map(Amounts.duration) ?? "none"
         return BarChart.Row(
-            label: stage.words ?? Amounts.phrase(for: stage.stage), value: "\(observedText), forecast \(forecastText)",
+            label: stage.words ?? Amounts.phrase(for: stage.stage), value: "\(observedText), replayed \(forecastText)",
             marks: marks)
     }
 
@@ -112,7 +117,7 @@ struct ReplayDashboard {
         let timing = stage.timing
         let forecast = stage.timing.predicted
         var row = BarChart.Row(label: stage.words ?? Amounts.phrase(for: stage.stage), value: "not seen", marks: [])
-        row.detail = "forecast \(forecast.text)"
+        row.detail = "replayed \(forecast.text)"
         if let low = forecast.p5, let median = forecast.p50, let high = forecast.p95 {
             row.marks = [.range(from: low, to: high), .rule(median)]
         }
@@ -146,9 +151,9 @@ struct ReplayDashboard {
                 marks: [.range(from: 0.05, to: 0.95)] + dots)
         }
         let note =
-            "Each dot is an observed transition, at its percentile in its own forecast. The band is p5 to p95, so 1 "
+            "Each dot is an observed transition, at its percentile in its own replay. The band is p5 to p95, so 1 "
             + "dot in 10 falls outside by chance." + (isSampled ? " Long rows show an even sample." : "")
         let chart = BarChart(rows: rows, note: note, end: 1)
-        return Card("Transitions in their forecast ranges", width: .half, [chart.markup])
+        return Card("Transitions in their replayed ranges", width: .half, [chart.markup])
     }
 }

@@ -11,7 +11,7 @@ extension OverviewResult: Reportable {
         var envelope = Envelope(header, basis.provenance(command: command), seed: seed, replications: replications)
         envelope.command = command
         envelope.fill(&report)
-        report.notice = clusters.flatMap(notice)
+        report.notice = clusters.flatMap(notice) + envelope.learnedNotice
         report.sections = (clusters.flatMap(sections) + [gateSection]).filter { !$0.isEmpty }
         for index in report.sections.indices { report.sections[index].isOnDashboard = true }
         if room == .file { report.dashboards = clusters.map { OverviewDashboard(cluster: $0, result: self).dashboard } }

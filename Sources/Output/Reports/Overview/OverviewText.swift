@@ -12,13 +12,19 @@ package struct OverviewText {
     }
 
     package var lines: [StyledLine] {
-        guard result.clusters.count == 1 else { return clusterList + gate }
-        return OverviewScreen(result.clusters[0], width: width, patch: result.patch).lines + gate
+        guard result.clusters.count == 1 else { return clusterList + learned + gate }
+        return OverviewScreen(result.clusters[0], width: width, patch: result.patch).lines + learned + gate
     }
 
     /// The rest of `lines`, if `OverviewScreen.eventLines` of the only cluster have been printed already.
     package var linesAfterEvents: [StyledLine] {
-        result.clusters.flatMap { OverviewScreen($0, width: width, patch: result.patch).laterLines } + gate
+        result.clusters.flatMap { OverviewScreen($0, width: width, patch: result.patch).laterLines } + learned + gate
+    }
+
+    private var learned: [StyledLine] {
+        Envelope.learned(in: result.basis.assumptions).flatMap { Phrase.wrapped($0, width: width) }.map {
+            StyledLine($0)
+        }
     }
 
     private var clusterList: [StyledLine] {

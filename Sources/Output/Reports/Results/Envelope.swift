@@ -41,7 +41,14 @@ struct Envelope {
 
     var placementNote: String? { isPlacementAssumed ? PlacementMap.exampleNote : nil }
 
-    var notices: [Report.Block] { outageNotice + assumedRolesNotice }
+    var notices: [Report.Block] { outageNotice + assumedRolesNotice + learnedNotice }
+
+    var learnedNotice: [Report.Block] { Self.learned(in: provenance?.assumptions).map { .paragraph($0) } }
+
+    /// The sentence on the timings that recordings have supplied, if there is one.
+    static func learned(in assumptions: [ResultProvenance.Assumption]?) -> [String] {
+        (assumptions ?? []).filter { $0.subject == "recordings" }.prefix(1).map(\.value)
+    }
 
     /// Reports slots that have no working master now, unless the answer already does.
     private var outageNotice: [Report.Block] {

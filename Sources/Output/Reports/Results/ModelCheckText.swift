@@ -44,7 +44,7 @@ package struct ModelCheckText {
 
     /// Says what was compared, and what was not.
     var scope: String {
-        let neverCompared = "Placement, storage and latencies are not compared with the model."
+        let neverCompared = "Placement, storage and network latencies are not compared with the model."
         guard check.unknown.isEmpty else {
             let others = check.unknown.count - Self.maxUnknownNames
             let names = Array(check.unknown.prefix(Self.maxUnknownNames)) + (others > 0 ? ["\(others) more"] : [])

@@ -65,7 +65,9 @@ extension DiffResult: Reportable {
             let headline = "**\(MarkdownText.escaped(cluster.headline))** \(cluster.rest)"
             var head = [Self.marker(cluster.name)] + notice + [headline, ""]
             let paragraphs = [SettingsLine.text(command: command)].compactMap(\.self) + cluster.costSentences
-            for paragraph in paragraphs { head += [MarkdownText.escaped(paragraph), ""] }
+            for paragraph in Envelope.learned(in: basis.assumptions) + paragraphs {
+                head += [MarkdownText.escaped(paragraph), ""]
+            }
             let findingLines = cluster.items().map { "- **\($0.label)**: \(MarkdownText.escaped($0.text))" }
             let undecidedFootnote = "\\* Facts that the files don't show, such as the roles, could change this line."
             let parts = [

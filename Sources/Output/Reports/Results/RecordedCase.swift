@@ -6,6 +6,8 @@ struct RecordedCase {
     let recording: ReplayedRecording
     /// The page's dashboard already draws its stages.
     let isOnDashboard: Bool
+    /// Nil for a single recording, whose downtime opens the page.
+    var downtimeNote: String?
 
     var sections: [Report.Section] {
         // The silences of a network fault are not actions.
@@ -40,13 +42,6 @@ struct RecordedCase {
         case .assumed: return "unknown"
         case .told, .set, nil: return text
         }
-    }
-
-    /// The opening of the page has the downtime of a single recording.
-    private var downtimeNote: String? {
-        guard !isOnDashboard, let downtime = recording.downtime else { return nil }
-        let measured = DowntimeHeadline.text(downtime.measured, margin: downtime.margin, hasEnded: downtime.ended)
-        return "Downtime: measured \(measured)\(downtime.predicted.map { ", forecast \($0.text)" } ?? "")."
     }
 
     private var initialStateNote: String? {
@@ -105,7 +100,7 @@ struct RecordedCase {
         let stages = recording.stages.map(stage)
         guard !stages.isEmpty else { return [] }
         let numbers = Report.Table(
-            header: ["after the fault", "observed", "p5", "p50", "p95", "percentile", "happens in"],
+            header: ["replay, after the fault", "observed", "p5", "p50", "p95", "percentile", "happens in"],
             rows: stages.map(\.cells))
         var bars: [Chart.Bar] = []
         var points: [Chart.Point] = []
@@ -120,13 +115,13 @@ struct RecordedCase {
         let chart = Chart.rows(
             stages.reversed().map(\.name), x: Chart.Axis("time after the fault, s", low: 0),
             marks: [
-                .horizontalBars(bars, .first, name: "predicted: the median, and 5 to 95 %"),
+                .horizontalBars(bars, .first, name: "replayed: the median, and 5 to 95 %"),
                 .points(points, .alert, name: "observed"),
             ])
         return [
             .figure(
                 Report.Picture(
-                    title: "Observed and predicted time of each stage",
+                    title: "Observed and replayed time of each stage",
                     description: "By chance alone, 1 observation in 10 falls outside its bar.",
                     chart: chart, numbers: numbers, textFallback: [.table(numbers), .code(chart.asText)]
                 ).undrawn(if: isOnDashboard))

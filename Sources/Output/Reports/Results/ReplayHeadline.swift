@@ -7,7 +7,7 @@ struct ReplayHeadline {
     private let stage: ReplayResult.Stage
     /// In ms.
     private let measured: Double
-    let forecast: ReplayedRecording.Prediction
+    let replayed: ReplayedRecording.Prediction
 
     /// The main stage is the promotion, or else the last one reached. Nil if none was reached at a known time.
     init?(_ result: ReplayResult) {
@@ -24,11 +24,9 @@ struct ReplayHeadline {
         self.result = result
         self.stage = stage
         self.measured = measured
-        guard var forecast = timings.first?.predicted else { return nil }
-        forecast.p5 = timings.compactMap(\.predicted.p5).median
-        forecast.p50 = stage.predictedMedian ?? timings.compactMap(\.predicted.p50).median
-        forecast.p95 = timings.compactMap(\.predicted.p95).median
-        self.forecast = forecast
+        guard var replayed = timings.map(\.predicted).median else { return nil }
+        replayed.p50 = stage.predictedMedian ?? replayed.p50
+        self.replayed = replayed
     }
 
     var subject: String {
@@ -40,7 +38,9 @@ struct ReplayHeadline {
 
     /// "Time to promotion: measured 8.8 s, forecast 8.1 s (6.9 to 9.0)"
     var text: String {
-        "\(subject.capitalizedFirst): measured \(measuredText), forecast \(forecast.text)\(result.basisOfForecast)"
+        let stages = result.recordings.compactMap(\.forecast).flatMap(\.stages).filter { $0.stage == stage.stage }
+        let comparison: String = result.comparison(forecast: stages.map(\.predicted).median, replayed: replayed)
+        return "\(subject.capitalizedFirst): measured \(measuredText)\(comparison)"
     }
 
     /// The same stage in the model as it is written, if that differs from the cluster.
@@ -57,8 +57,8 @@ struct ReplayHeadline {
         guard forecast.p50 != nil else {
             return "As written, the model has no \(headline.subject) in any run; \(measured)"
         }
-        let runs = forecast.share.flatMap { $0 < 0.95 ? " in \(Phrase.percent($0)) of runs" : nil } ?? ""
-        return "As written, the model forecasts a \(headline.subject) of \(forecast.text)\(runs); \(measured)"
+        return "As written, the model replays it with a \(headline.subject) of \(forecast.text)"
+            + "\(forecast.frequencyText); \(measured)"
     }
 }
 
@@ -66,8 +66,11 @@ struct ReplayHeadline {
 struct DowntimeHeadline {
     let subject: String
     let measuredText: String
-    /// Nil if no recording can be replayed.
+    /// Nil unless a model has a forecast for all of the recordings.
     let forecast: ReplayedRecording.Prediction?
+    /// Nil if no recording can be replayed.
+    let replayed: ReplayedRecording.Prediction?
+    private let hasFigure: Bool
     /// The rest of the sentence.
     private let remark: String
 
@@ -81,18 +84,24 @@ struct DowntimeHeadline {
         }
         subject = downtimes.count > 1 ? "median downtime" : "downtime"
         let hasEnded = downtimes.count(where: \.ended) * 2 > downtimes.count
-        measuredText = Self.text(measured, margin: margin, hasEnded: hasEnded)
-        let forecasts = compared.compactMap(\.predicted)
-        if var forecast = forecasts.first {
-            forecast.p5 = forecasts.compactMap(\.p5).median
-            forecast.p50 = forecasts.compactMap(\.p50).median
-            forecast.p95 = forecasts.compactMap(\.p95).median
-            self.forecast = forecast
-            remark = ", forecast \(forecast.text)\(result.basisOfForecast)"
+        let isObserved: Bool = downtimes.count { $0.observed != false } * 2 > downtimes.count
+        hasFigure = measured > 0
+        if hasFigure {
+            measuredText = Self.text(measured, margin: margin, hasEnded: hasEnded && isObserved)
         } else {
-            forecast = nil
+            measuredText = isObserved && margin <= 250 ? "none observed" : "unknown"
+        }
+        let forecasts = result.recordings.compactMap(\.forecast?.downtime)
+        forecast = forecasts.count >= downtimes.count ? forecasts.median : nil
+        replayed = compared.compactMap(\.predicted).median
+        let comparison: String = result.comparison(forecast: forecast, replayed: replayed)
+        if !isObserved {
+            remark = "\(comparison); the recorder could not see every master"
+        } else if comparison.isEmpty {
             let hasNetworkFault = result.recordings.contains { $0.networkFault != nil }
             remark = hasNetworkFault ? " by the recorder; clients elsewhere may have had more" : ", without a forecast"
+        } else {
+            remark = comparison
         }
     }
 
@@ -105,14 +114,20 @@ struct DowntimeHeadline {
     }
 
     /// "Downtime: measured 8.8 s, forecast 8.1 s (6.9 to 9.0)"
-    var text: String { "\(subject.capitalizedFirst): measured \(measuredText)\(remark)" }
+    var text: String { "\(subject.capitalizedFirst): \(hasFigure ? "measured " : "")\(measuredText)\(remark)" }
 }
 
 extension ReplayResult {
-    /// Names the settings behind the forecast, if they are not those of the user's model.
-    fileprivate var basisOfForecast: String {
-        guard let check = modelCheck.map(ModelCheckText.init), check.differs else { return "" }
-        return " with \(check.replayedSettings)"
+    /// The clause after a measured time. It has the model's forecast, or else the time in the replay.
+    fileprivate func comparison(forecast: ReplayedRecording.Prediction?, replayed: ReplayedRecording.Prediction?)
+        -> String
+    {
+        if let forecast { return ", forecast \(forecast.text)\(forecast.frequencyText)" }
+        guard let replayed else { return "" }
+        guard let check = modelCheck.map(ModelCheckText.init), check.differs else {
+            return ", replayed \(replayed.text)"
+        }
+        return ", replayed \(replayed.text) with \(check.replayedSettings)"
     }
 
     /// Some recording shows a network fault that can't be replayed, and no other one disagrees.
@@ -136,6 +151,18 @@ struct BriefTime {
 extension ReplayedRecording.Prediction {
     var medianText: String { p50.map { BriefTime($0).text } ?? "never" }
 
+    /// Empty if it happens in nearly all runs, or in none.
+    fileprivate var frequencyText: String {
+        guard let share, share > 0, share < 0.95 else { return "" }
+        return " in \(Phrase.percent(share)) of runs"
+    }
+
+    /// From p5 to p95: "6.9 to 9.0 s".
+    var rangeText: String {
+        guard let p5, let p95 else { return "no return" }
+        return "\(BriefTime(p95).number(p5)) to \(BriefTime(p95).text)"
+    }
+
     /// The median, with the range from p5 to p95: "8.1 s (6.9 to 9.0)".
     var text: String {
         guard let p5, let p50, let p95 else { return "never" }
@@ -152,6 +179,16 @@ extension ReplayedRecording.Timing {
     var isImprecise: Bool {
         guard let after, let before else { return false }
         return before - after > max(100, before / 2)
+    }
+}
+
+extension [ReplayedRecording.Prediction] {
+    /// The median of each figure; nil if there are no predictions.
+    fileprivate var median: Element? {
+        guard !isEmpty else { return nil }
+        return Element(
+            share: compactMap(\.share).median, p5: compactMap(\.p5).median, p50: compactMap(\.p50).median,
+            p95: compactMap(\.p95).median)
     }
 }
 

@@ -51,7 +51,7 @@ struct ReplayPage {
         let hasOneRecording = recordings.count == 1
         var sections: [Report.Section] = []
         if showsEach {
-            sections += recordings.flatMap { RecordedCase(recording: $0, isOnDashboard: hasOneRecording).sections }
+            sections += recordings.flatMap { recordedCase($0).sections }
         }
         let wasCompared = recordings.contains { $0.repeatable != false }
         if wasCompared, isFile || !showsEach { sections.append(Report.Section("Failover stages", stageBlocks)) }
@@ -62,7 +62,15 @@ struct ReplayPage {
         return sections.filter { !$0.isEmpty }
     }
 
-    /// Draws the recording for playback. The forecast is shown beside each stage below.
+    private func recordedCase(_ recording: ReplayedRecording) -> RecordedCase {
+        guard recordings.count > 1 else { return RecordedCase(recording: recording, isOnDashboard: true) }
+        var alone: ReplayResult = result
+        alone.recordings = [recording]
+        let downtime: String? = DowntimeHeadline(alone).map { "\($0.text)." }
+        return RecordedCase(recording: recording, isOnDashboard: false, downtimeNote: downtime)
+    }
+
+    /// Draws the recording for playback. The replay is shown beside each stage below.
     private func draw(_ report: inout Report) {
         guard let timeline = result.scene else { return }
         var builder = StoryPlaybackBuilder(
@@ -99,7 +107,9 @@ struct ReplayPage {
 
     /// The measured times and the verdict.
     private var lead: [String] {
-        [DowntimeHeadline(result)?.text, ReplayHeadline(result)?.text].compactMap(\.self).map { "\($0)." } + [statement]
+        let times: [String] = [DowntimeHeadline(result)?.text, ReplayHeadline(result)?.text].compactMap(\.self)
+        let gap: String = ForecastGap(result: result).sentences.joined(separator: ". ")
+        return (times + [gap]).filter { !$0.isEmpty }.map { "\($0)." } + [statement]
     }
 
     private var scope: [String] { modelCheck.map { [$0.scope] } ?? [] }
@@ -114,7 +124,7 @@ struct ReplayPage {
     var statement: String {
         let engines = engineList(recordings.map(\.engine))
         let directoryNote = directory.map { " (\($0))" } ?? ""
-        let reason = result.reasons.first.map { ", because \($0)" } ?? ""
+        let reason = result.leadingReasons.first.map { ", because \($0)" } ?? ""
         return "Compared with \(Phrase.count(recordings.count, "recording")) of \(engines)\(directoryNote): "
             + "\(verdict)\(reason)."
     }
@@ -122,6 +132,7 @@ struct ReplayPage {
     /// If the model differs from the cluster, the replay used the cluster's settings. The verdict then says so,
     /// because it does not validate the model.
     private var verdict: String {
+        if result.isForecastRuledOut { return "the forecast disagrees" }
         if result.isUndecidedByNetworkFault { return "undecided" }
         guard let modelCheck, modelCheck.differs else { return result.verdict.rawValue }
         let outcome =
@@ -135,12 +146,13 @@ struct ReplayPage {
 
     /// The other reasons, and the likely cause of a disagreement.
     private var remarks: [String] {
-        let others = result.reasons.dropFirst().map { "\($0)." }
+        let advice: [String] = [ForecastGap(result: result).advice].compactMap(\.self)
+        let others = (result.leadingReasons.dropFirst() + advice).map { "\($0)." }
         if let change = result.pointsTo?.ifOnly {
             let gain = result.pointsTo?.gain.map { ": the error shrinks by \(Phrase.percent($0))" }
             return others + ["It would fit better if \(change)\(gain ?? "")."]
         }
-        let isUnexplained = result.verdict == .disagrees && result.complete
+        let isUnexplained = (result.replayVerdict ?? result.verdict) == .disagrees && result.complete
         return others
             + (isUnexplained ? ["None of the single changes to the model that were tested fits much better."] : [])
     }
@@ -148,7 +160,7 @@ struct ReplayPage {
     /// States the verdict's criterion, so that it is not confused with the coverage.
     private static let criterion =
         "The verdict is \"disagrees\" in 4 cases: something happened that the protocol forbids; one time is "
-        + "more extreme than in any run; a stage's times differ from the forecast at the 1 % "
+        + "more extreme than in any run; a stage's times differ from the replay at the 1 % "
         + "level; or the 90 % ranges contain clearly more or less than 90 % of the transitions."
 
     private var coverage: [String] {

@@ -61,7 +61,7 @@ package struct ReplayResult: CommandResult {
         package var error: TimingError?
         /// The median of the recordings, in ms after the fault.
         package var observedMedian: Double?
-        /// The median of the forecast, in ms after the fault.
+        /// The median of the replays, in ms after the fault.
         package var predictedMedian: Double?
 
         package init(
@@ -212,6 +212,10 @@ package struct ReplayResult: CommandResult {
     package var verdict: Verdict
     /// The reasons for the verdict.
     package var reasons: [String]
+    /// The reasons why the recordings rule out the model's own forecast; nil if there is no model.
+    @OmittedIfNil package var forecastRuledOut: [String]?
+    /// The verdict on the replay alone, if `compare` disagrees because its forecast is ruled out.
+    @OmittedIfNil package var replayVerdict: Verdict?
     /// After a disagreement, the change of the model that fits best; nil if no change gains 25 %.
     package var pointsTo: Explanation?
     /// The source of the latencies.

@@ -1,5 +1,5 @@
 // One entry of `ReplayResult.recordings`. A recording has the replies of a real cluster during a fault. The same fault
-// is simulated many times, and those runs are the forecast. A transition is one change in one server's view, such as
+// is simulated many times, and those runs are the replay. A transition is one change in one server's view, such as
 // flagging a master as PFAIL. A stage is a step of the failover as a whole.
 
 /// One recording, compared with the simulation. Times are in ms after the fault.
@@ -73,9 +73,9 @@ package struct ReplayedRecording: Codable, Sendable {
         /// The latest such time. For a stage, both are the time of the reply that showed it, unless the fault's time is
         /// an interval or the reply was late.
         package var before: Double?
-        /// The observation's quantile in the forecast, from 0 to 1.
+        /// The observation's quantile in the replay, from 0 to 1.
         package var rank: Double?
-        /// The forecast, in ms after the fault.
+        /// The time in the replay, in ms after the fault.
         package var predicted: Prediction
 
         package init(after: Double? = nil, before: Double? = nil, rank: Double? = nil, predicted: Prediction) {
@@ -94,9 +94,11 @@ package struct ReplayedRecording: Codable, Sendable {
         package var margin: Double
         /// False if a shard still accepted no writes at the end.
         package var ended: Bool
-        /// The forecast, in ms; nil if the recording can't be replayed.
+        /// False if the recorder could not see some master, so that `measured` is only a lower bound.
+        @OmittedIfNil package var observed: Bool?
+        /// The downtime in the replay, in ms; nil if the recording can't be replayed.
         package var predicted: Prediction?
-        /// The forecast for the shard that is down longest, in ms.
+        /// The same for the shard that is down longest, in ms.
         package var predictedForWorstShard: Prediction?
 
         package init(
@@ -171,8 +173,12 @@ package struct ReplayedRecording: Codable, Sendable {
     /// The kind of network fault that kept it from being replayed: `noted`, `intermittent`, `bus`, `dataPort`, `cut` or
     /// `unexplained`. `caveats` has the evidence.
     @OmittedIfNil package var networkFault: String?
-    /// The measured downtime and its forecast.
+    /// The measured and the replayed downtime.
     @OmittedIfNil package var downtime: Downtime?
+    /// The model's forecast without this recording; nil if there is no model.
+    @OmittedIfNil package var forecast: RecordingForecast?
+    /// True if the replay takes the time at which a server returns from the recording.
+    @OmittedIfNil package var usesRecordedReturn: Bool?
     /// True if the runs start with the recorded pings.
     package var pingsKnown: Bool
     /// The time that was compared, in ms.
