@@ -62,6 +62,7 @@ END
 [ "$1 $2" = "-t nfs" ] || exec /usr/bin/mount "$@"
 source=${*: -2:1} target=${*: -1}
 folder=/run/lab/volumes/${source##*/}
+[ ! -f /run/lab/mount-delay ] || sleep "$(cat /run/lab/mount-delay)"
 mkdir -p "$folder" && exec /usr/bin/mount --bind "$folder" "$target"
 END
     chmod +x "$state/mount"

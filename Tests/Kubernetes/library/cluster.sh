@@ -110,6 +110,28 @@ configure() {
     echo "    $1 $2" >>manifests/config.yaml
 }
 
+# Makes the servers in the manifests accept only TLS, with a client certificate.
+use_tls() {
+    certificates=/run/lab/tls
+    mkdir $certificates
+    openssl ecparam -name prime256v1 -genkey -noout -out $certificates/tls.key
+    openssl req -x509 -key $certificates/tls.key -subj /CN=cache -addext subjectAltName=DNS:cache -days 2 -out $certificates/tls.crt
+    configure port 0
+    configure tls-port 6379
+    configure tls-cluster yes
+    configure tls-replication yes
+    configure tls-cert-file /tls/tls.crt
+    configure tls-key-file /tls/tls.key
+    configure tls-ca-cert-file /tls/tls.crt
+    sed -i -e '/^          volumeMounts:/a\            - {name: tls, mountPath: /tls}' \
+        -e '/^      volumes:/a\        - {name: tls, secret: {secretName: cache-tls}}' manifests/statefulset.yaml
+}
+
+create_objects_with_tls() {
+    kube create secret tls cache-tls --cert "$certificates/tls.crt" --key "$certificates/tls.key"
+    kubectl apply -f manifests
+}
+
 # request_share_of_worker PERCENT: sets the pods' CPU request in the manifests. Workers have the machine's CPUs.
 request_share_of_worker() {
     local cpus request

@@ -20,6 +20,8 @@ password="it's \$ $(openssl rand -hex 8)"
 . "$tests/library/changes.sh"
 # shellcheck source=Tests/Kubernetes/library/life.sh
 . "$tests/library/life.sh"
+# shellcheck source=Tests/Kubernetes/library/drill.sh
+. "$tests/library/drill.sh"
 # shellcheck source=Tests/Kubernetes/library/volumes.sh
 . "$tests/library/volumes.sh"
 # shellcheck source=Tests/Kubernetes/library/faults.sh

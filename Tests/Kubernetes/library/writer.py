@@ -22,7 +22,8 @@ from collections.abc import Iterator
 # Slots 3300, 7365 and 15495: one in each third.
 KEYS = ["b", "c", "a", *os.environ.get("MORE_KEYS", "").split()]
 INTERVAL = 0.05
-TIMEOUT = 0.5
+# A write to the address of a deleted pod takes this long to fail, which adds to the gap.
+TIMEOUT = float(os.environ.get("WRITER_TIMEOUT", "0.5"))
 SHORTEST_OUTAGE = 0.25
 
 
