@@ -120,7 +120,8 @@ package struct IncidentText {
         switch incident.cause {
         case .hangOrCut:
             return
-                "read the whole log of \(victim). A server that is cut off logs \"Cluster state changed: fail\" meanwhile, "
+                "read the whole log of \(victim). A server that is cut off logs \"Cluster state changed: "
+                + "fail\" meanwhile, "
                 + "and one that hangs logs nothing."
         case .processEnded: return "add the earlier log of \(victim), or the output of kubectl get events -o json."
         case .unknown, .minority: return "add the whole logs of the other servers."

@@ -99,7 +99,8 @@ package struct StageReplay: Sendable {
         switch outlier.what {
         case .span(let span):
             return
-                "it took \(seconds(outlier.middle)) from \"\(phrase(span.from))\" to \"\(phrase(span.to))\", and \(range)"
+                "it took \(seconds(outlier.middle)) from \"\(phrase(span.from))\" to "
+                + "\"\(phrase(span.to))\", and \(range)"
         case .viewChange(let change):
             let stage: Stage = kinds.first { $0.kind == change.kind }?.stage ?? .healed
             return "\"\(phrase(stage))\" came after \(seconds(outlier.middle)), and \(range)"

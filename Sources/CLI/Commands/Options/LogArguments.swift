@@ -33,7 +33,8 @@ struct LogArguments {
             if isQuiet { return reader.request }
             throw error(
                 path, "no server's log or recording", "no line has the form \"1:M 01 Jan 2027 12:00:00.000 * ...\"",
-                "pass the logs of Redis or Valkey, for a longer period if they are empty, or a file from rehearse record"
+                "pass the logs of Redis or Valkey, for a longer period if they are empty, or a file from "
+                    + "rehearse record"
             )
         }
         if let path = reader.recordings.first {

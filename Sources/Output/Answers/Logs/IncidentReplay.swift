@@ -68,7 +68,8 @@ struct IncidentReplay {
         if !hasTimeout, incident.cause != .manualFailover {
             let fits: String? = timeout.map { " (\($0.lowerBound / 1000) to \($0.upperBound / 1000 + 1) s would fit)" }
             return
-                "logs don't show the node timeout\(fits ?? ""): add the cluster's files, or --set cluster-node-timeout=MS"
+                "logs don't show the node timeout\(fits ?? ""): add the cluster's files, or --set "
+                + "cluster-node-timeout=MS"
         }
         if faults.contains(where: { $0.origin.basis == .unknown }) { return "the logs don't show when it began" }
         // The runs give the total downtime, which is only the time of its end if it has no gap.

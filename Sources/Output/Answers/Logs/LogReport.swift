@@ -209,7 +209,8 @@ struct LogReport {
             let names: [String] = zip(logs.servers, logs.clockOffsets).filter { $1 == offset }.map(\.0.name)
             let cause: String = offset == LogTime.zoneOffset(near: offset) ? "time zone" : "clock"
             return
-                "The order of the protocol shows that the \(cause) of \(some(names)) is \(Phrase.duration(Double(abs(offset)) * 1e6)) "
+                "The order of the protocol shows that the \(cause) of \(some(names)) is "
+                + "\(Phrase.duration(Double(abs(offset)) * 1e6)) "
                 + "\(offset > 0 ? "ahead" : "behind"). The times here are corrected."
         }
         if logs.hasMixedLines { notes.append("The servers' lines can't be told apart: use kubectl logs --prefix.") }
