@@ -37,12 +37,23 @@ package struct ModelForecast: Sendable {
         guard scenario.timeline.count == 1, let action = scenario.timeline.first?.action, action.duration == nil,
             action.kind == .serverFault, replay.isRepeatable, replay.unavailabilities.count == 1
         else {
-            podReturns = forecaster.podReturns(in: recording)
+            // A drained pod may wait for a person too.
+            if scenario.timeline.allSatisfy({ $0.action.kind == .serverFault && $0.action.duration == nil }) {
+                podReturns = forecaster.podReturns(in: recording).observed(in: replay)
+            }
+            return
+        }
+        // A container has crashed, which is not the deletion that was forecast.
+        if case .deletePod = action, !recording.podRestarts.isEmpty,
+            recording.podRestarts.allSatisfy({ $0.back != nil && !$0.isReplacement })
+        {
+            self = ModelForecast(of: recording, replay, by: forecaster)
             return
         }
         let isRestartedByKubernetes: Bool = forecaster.model.kubernetes != nil && action.impact != .silent
         if isRestartedByKubernetes {
             podReturns = recording.podRestarts.map { forecaster.podReturn($0, until: recording.end, in: shown) }
+                .observed(in: replay)
         }
         guard isRestartedByKubernetes || !replay.usesRecordedReturn, replay.downtime.isComplete, !replay.isLate else {
             return
@@ -56,7 +67,7 @@ package struct ModelForecast: Sendable {
 
     /// Forecasts the faults that a recording shows.
     package init(of recording: Recording, _ replay: RecordingReplay, by forecaster: FaultForecaster) {
-        podReturns = forecaster.podReturns(in: recording)
+        podReturns = forecaster.podReturns(in: recording).observed(in: replay)
         guard replay.isRepeatable else { return }
         let faults: [ImpliedScenario.Step] = replay.unavailabilities
         guard forecaster.model.kubernetes != nil, faults.contains(where: \.action.endsProcess) else {
@@ -181,6 +192,13 @@ package struct FaultForecaster: Sendable {
         let clause: String = "\(direction) than in all \(Phrase.count(all.runCount, "run"))"
         guard let low = prediction.times.first, let high = prediction.times.last else { return clause }
         return "\(clause) (\(Phrase.interval(low: Double(low), high: Double(high))))"
+    }
+}
+
+extension [ModelForecast.PodReturn] {
+    /// A recorder that has lost its connections can't tell whether a pod is still away.
+    fileprivate func observed(in replay: RecordingReplay) -> Self {
+        filter { $0.hasEnded || replay.downtime.isComplete }
     }
 }
 

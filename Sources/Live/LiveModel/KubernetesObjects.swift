@@ -102,7 +102,10 @@ package struct KubernetesObjects: @unchecked Sendable {
     package var commonLabels: String {
         let labels: [Set<String>] = pods.filter { selected.contains($0.name) }.map { pod in
             let all: [String: String] = pod.object("metadata", "labels").compactMapValues { $0 as? String }
-            return Set(all.filter { !$0.key.hasSuffix("-hash") }.map { "\($0.key)=\($0.value)" })
+            // An upgrade changes these.
+            let endings: [String] = ["-hash", "chart", "version", "revision"]
+            return Set(
+                all.filter { label in !endings.contains { label.key.hasSuffix($0) } }.map { "\($0.key)=\($0.value)" })
         }
         return labels.reduce(labels.first ?? []) { $0.intersection($1) }.sorted().joined(separator: ",")
     }

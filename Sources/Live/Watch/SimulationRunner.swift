@@ -216,6 +216,7 @@ final class SimulationRunner: Sendable {
             if forecast == nil, let replayed = Self.range(of: recording?["downtime"]["predictedForWorstShard"]) {
                 verdict.sentence += "; replayed \(Phrase.interval(low: replayed.low * 1e9, high: replayed.high * 1e9))"
             }
+            if let reason = replay?["forecastRuledOut"].list.first?.text { verdict.sentence += "; but \(reason)" }
             if verdict.word == "undecided" {
                 verdict.sentence +=
                     "; " + (replay?["reasons"].list.first?.text ?? "there is too little data to compare")

@@ -118,6 +118,9 @@ struct CompareCommand: ParsableCommand {
             throw ValidationError("--runs \(runCount) is out of range: use 1000 to 1000000")
         }
         _ = try address()
+        if modelOptions.words.contains(output) {
+            throw ValidationError("\(output) is also an input: record to another file with -o")
+        }
         if kubernetes != nil, !forwarding.portForward { throw ValidationError("--kubernetes needs --port-forward") }
         try modelOptions.chartOptions.validate(values: system.values)
         if gate.condition != nil, !hasModel {
@@ -297,6 +300,12 @@ struct CompareCommand: ParsableCommand {
         } else {
             result.setForecasts([ModelForecast(of: recording, replay, by: forecaster)])
         }
+        var verdict = comparison.judgement.verdict
+        if result.verdict == .agrees, !replay.downtime.isComplete {
+            verdict = .tooLittleData
+            result.verdict = .tooLittleData
+            result.reasons = ["the recorder lost a master, so the forecast can't be judged"]
+        }
         result = gate.applied(to: result)
         if !hasModel { result.environment = "imported from \(cluster.name)" }
         CompareSession.print([""])
@@ -305,6 +314,6 @@ struct CompareCommand: ParsableCommand {
         CompareSession.print(lesson.lines(width: min(110, Console.width)))
         try writer?.write(result)
         if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }
-        try gate.finish(result, result.verdict == .disagrees ? .disagrees : comparison.judgement.verdict)
+        try gate.finish(result, result.verdict == .disagrees ? .disagrees : verdict)
     }
 }
