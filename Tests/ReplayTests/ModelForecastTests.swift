@@ -116,6 +116,12 @@ struct ModelForecastTests {
         #expect(replay.downtime.margin >= plain.downtime.margin + 1_000_000_000)
     }
 
+    @Test("--set can name several StatefulSets, as the last command of a drill may")
+    func severalSets() throws {
+        let errors: [String] = try files.errors(["environment.redis.statefulSet=[redis, other]"])
+        #expect(errors.contains { $0.contains("no StatefulSet other") })
+    }
+
     @Test("The downtime is incomplete if the recorder never reached a master")
     func unseenMaster() throws {
         var recording: Recording = try slowDeletion()

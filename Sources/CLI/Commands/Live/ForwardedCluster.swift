@@ -40,8 +40,9 @@ struct ForwardedCluster: Sendable {
             }
         }
         kubectlOptions = ["--namespace", roster.namespace] + options.kubectlOptions
-        let workloads: String = roster.sets.map(\.name).joined(separator: ", ")
-        choice = selector == nil ? [] : ["environment.redis.statefulSet=[\(workloads)]"]
+        let names: String = roster.sets.map(\.name).joined(separator: ", ")
+        let workloads: String = roster.sets.count == 1 ? names : "[\(names)]"
+        choice = selector == nil ? [] : ["environment.redis.statefulSet=\(workloads)"]
         let login: ServerLogin = deployment.login
         if login.tlsPort != nil, direct.tls == nil {
             throw ValidationError("the servers accept only TLS: add --tls, --cacert FILE and --sni NAME")

@@ -115,6 +115,10 @@ package struct EnvironmentFile {
                 statefulSets = (node.elements ?? [node]).compactMap { name in
                     Scalars.text(name, "statefulSet", log).map { ($0, name.location) }
                 }
+                // `--set` passes a list as text.
+                if let text = node.text, text.hasPrefix("["), text.contains(",") {
+                    statefulSets = text.split { "[], ".contains($0) }.map { (String($0), node.location) }
+                }
                 if node.elements?.isEmpty ?? false {
                     log.error(
                         at: node.location, "an empty list as statefulSet", "at least one name is needed",
