@@ -120,6 +120,15 @@ struct IncidentFinderTests {
         #expect(found.cause == .shutdown && found.obstacle == .backInTime && found.downtime.longest == 4000)
     }
 
+    @Test(arguments: [("redis", 1), ("metrics", 0)])
+    func onlyTheServersProbeCounts(container: String, count: Int) {
+        let text: String =
+            "{kind: Event, involvedObject: {name: cache-0}, reason: Killing, lastTimestamp: '2027-01-01T12:00:19Z', "
+            + "message: 'Container \(container) failed liveness probe'}"
+        let events: [PodEvent] = PodEvent.read(SourceFile(path: "e", text: text)).events
+        #expect(events.count == count)
+    }
+
     @Test func staleReplicaAndResyncLoop() throws {
         let stale: String = "37.0 S Currently unable to failover: Disconnected from master for longer than allowed."
         #expect(try incident(lost + election.prefix(2) + [stale]).obstacle == .staleReplica)

@@ -35,7 +35,8 @@ package struct Incident {
         guard !periods.isEmpty else { return cause == .resyncLoop ? -1 : -2 }
         let wasDetected: Bool =
             !states.isEmpty || faults.contains { $0.outage.has(.failed) && $0.outage.role == .master }
-        guard wasDetected, periods.contains(where: \.isCertain) else { return downtime.likely }
+        guard periods.contains(where: \.isCertain) else { return 0 }
+        guard wasDetected else { return max(1, downtime.likely) }
         return downtime.likely + (start.basis == .unknown ? 15_000 : 0) + (downtime.hasEnded ? 0 : 60_000)
     }
 }

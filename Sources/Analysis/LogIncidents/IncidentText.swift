@@ -134,6 +134,8 @@ package struct IncidentText {
         case .resyncLoop:
             return "check client-output-buffer-limit replica and repl-timeout. rehearse capacity sizes them."
         case .lostQuorum: return "check whether these masters share a worker or a zone."
+        case .shutdown where incident.faults.first?.event?.kind == .livenessProbe:
+            return "find out why \(victim) failed its probe: look for slow commands, a slow disk or CPU throttling."
         case .shutdown where !incident.periods.isEmpty:
             return "run CLUSTER FAILOVER on a replica before its master stops."
         case .shutdown, .manualFailover: return nil

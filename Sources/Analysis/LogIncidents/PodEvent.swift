@@ -10,6 +10,13 @@ package struct PodEvent {
         var stopsPod: Bool { self == .livenessProbe || self == .evicted || self == .stopped }
 
         fileprivate init?(reason: String?, message: String) {
+            // "Container NAME failed liveness probe" restarts only that container.
+            let words: [Substring] = message.split(separator: " ")
+            if reason == "Killing", let index = words.firstIndex(of: "failed"), index > 0,
+                PodEvent.namesSidecar(String(words[index - 1]))
+            {
+                return nil
+            }
             switch reason {
             case "OOMKilled": self = .outOfMemory
             case "Killing": self = message.contains(" probe") ? .livenessProbe : .stopped
@@ -36,11 +43,20 @@ package struct PodEvent {
         return (objects.flatMap(events), objects.allSatisfy { $0["kind"]?.text == "Event" })
     }
 
+    /// Whether a container has a usual name of one that runs beside the server.
+    private static func namesSidecar(_ name: String) -> Bool {
+        let endings: [String] = ["exporter", "metrics", "proxy", "sidecar", "agent"]
+        return endings.contains { name.hasSuffix($0) }
+    }
+
     private static func events(in object: YAMLNode) -> [PodEvent] {
         let subject: YAMLNode? = object["involvedObject"] ?? object["regarding"] ?? object["metadata"]
         guard let pod = subject?["name"]?.text else { return [] }
         let statuses: [YAMLNode] = object["status"]?["containerStatuses"]?.elements ?? []
-        let ends: [YAMLNode] = statuses.compactMap { $0["lastState"]?["terminated"] }
+        let ends: [YAMLNode] = statuses.compactMap { (status: YAMLNode) -> YAMLNode? in
+            if namesSidecar(status["name"]?.text ?? "") { return nil }
+            return status["lastState"]?["terminated"]
+        }
         return ([object] + ends).flatMap { record -> [PodEvent] in
             let message: String = (record["message"] ?? record["note"])?.text ?? ""
             guard let reason = record["reason"], let kind = Kind(reason: reason.text, message: message) else {

@@ -52,8 +52,8 @@ extension ReplayInputs {
         guard kind != .missing else {
             throw ModelError([
                 Diagnostic(
-                    at: .start(of: path), "no such recording", "the path does not exist",
-                    instead: "use a file from rehearse record or rehearse lab, or a directory of such files")
+                    at: .start(of: path), "no such recording or log", "the path does not exist",
+                    instead: "use a server's log, a file from rehearse record or rehearse lab, or a directory of them")
             ])
         }
         guard kind == .folder else { return [path] }

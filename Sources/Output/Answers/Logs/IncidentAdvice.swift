@@ -40,6 +40,8 @@ extension Incident {
     fileprivate func events(isOnKubernetes: Bool) -> [[String]] {
         guard let fault = masterFaults.first, obstacle != .staleReplica else { return [] }
         if obstacle == .replicaDown { return [["kill-shard"]] }
+        // The logs don't show what made the probe fail, so the fix for a deletion may not help.
+        if fault.cause == .shutdown, fault.event?.kind == .livenessProbe { return [] }
         let count: [String] = masterFaults.count > 1 ? ["count=\(masterFaults.count)"] : []
         let absence: String? = fault.outage.comeback.map { "\(max(1, ($0.time - fault.start.likely + 500) / 1000))s" }
         let duration: [String] = absence.map { ["for=\($0)"] } ?? []

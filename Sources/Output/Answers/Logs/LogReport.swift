@@ -152,8 +152,10 @@ struct LogReport {
         entry.stages = Stage.allCases.compactMap { stage in
             let compared: RecordingReplay.ComparedStage? = replayed.replay?.stages.first { $0.stage == stage }
             guard observed[stage] != nil || compared?.share ?? 0 >= 0.5 else { return nil }
+            var bounds: ClosedRange<Int64>? = observed[stage]
+            if let range = bounds, range.contains(0) { bounds = 0...range.upperBound }
             let timing = ReplayedRecording.Timing(
-                after: observed[stage]?.lowerBound.inMilliseconds, before: observed[stage]?.upperBound.inMilliseconds,
+                after: bounds?.lowerBound.inMilliseconds, before: bounds?.upperBound.inMilliseconds,
                 rank: compared?.rank?.finite(decimals: 6), predicted: compared?.prediction.inResults ?? .init())
             return ReplayedRecording.Stage(stage: stage.name, words: StageReplay.phrase(stage), timing: timing)
         }
@@ -221,8 +223,14 @@ struct LogReport {
         if !request.emptyFiles.isEmpty {
             notes.append("No server's lines are in \(some(Self.shortNames(of: request.emptyFiles))).")
         }
-        if logs.servers.count < (loaded?.model.shape.nodes ?? 3) {
+        if logs.servers.isEmpty {
+            notes.append("Only the logs of servers in cluster mode are read. If they are empty, pass a longer period.")
+        } else if !logs.hasMixedLines, logs.servers.count < (loaded?.model.shape.nodes ?? 3) {
             notes.append("Some servers' logs are missing, so this answer is partial.")
+        }
+        let outages: [Incident] = finder.incidents.filter { !$0.periods.isEmpty }
+        if outages.count > Self.replayedCount {
+            notes.append("The verdict covers only the \(Self.replayedCount) worst incidents.")
         }
         let trace: LogEntry? = logs.entries[...].last(
             .cleared, .clearedMaster, .clearedReplica, .manualTimedOut, .suspected, .masterLost)
