@@ -46,7 +46,7 @@ package struct IncidentText {
             switch fault.cause {
             case .shutdown: "was shut down"
             case .crash: "crashed"
-            case .killed: "was killed"
+            case .killed: fault.event?.kind == .outOfMemory ? "was killed" : "ended with no shutdown logged"
             case .hang: "hung"
             case .cut: "was cut off"
             case .slowDisk: "stalled on a slow disk"
@@ -83,7 +83,8 @@ package struct IncidentText {
         switch incident.cause {
         case .shutdown: "a shutdown, by SIGTERM or the SHUTDOWN command."
         case .crash: "a crash, which the server reported itself."
-        case .killed: "the process ended without a shutdown or a crash report, as after SIGKILL or an OOM kill."
+        case .killed where incident.faults.first?.event?.kind == .outOfMemory: "an OOM kill, which Kubernetes reported."
+        case .killed: "no shutdown or crash is logged. Either it was killed (SIGKILL or OOM), or lines are missing."
         case .processEnded: "the process ended. These logs don't show whether by a shutdown, a crash or a kill."
         case .hang:
             "a hang. The same process went on later. In a cut, it would have logged cluster_state:fail."

@@ -56,6 +56,9 @@ struct LogReport {
         }
         var entries: [ReplayedRecording] = incidents.map(entry)
         for (index, replay) in zip(worst, replays) { add(replay, of: incidents[index], to: &entries[index]) }
+        for index in entries.indices where !worst.contains(index) {
+            entries[index].caveats = ["only the \(Self.replayedCount) worst incidents are compared"]
+        }
         var summary = LogSummary(servers: logs.servers.map(\.name), period: period, notes: notes)
         summary.worst = worst.first
         if let index = worst.first, let loaded, let input = request.cluster, cluster.nodeTimeout != nil {
@@ -85,8 +88,16 @@ struct LogReport {
         if let index = replays.firstIndex(where: { $0.verdict == .disagrees }), index > 0 {
             return (.disagrees, "in the incident at \(date(incidents[index].start.likely)), \(replays[index].reason)")
         }
-        if worst.verdict == .agrees, request.scanner.droppedUntil != nil {
-            return (.tooLittleData, "older lines were left out")
+        guard worst.verdict == .agrees else { return (worst.verdict, worst.reason) }
+        if request.scanner.droppedUntil != nil { return (.tooLittleData, "older lines were left out") }
+        let outages: Int = finder.incidents.filter { !$0.periods.isEmpty }.count
+        if outages > replays.count {
+            let reason: String = "only \(replays.count) of \(outages) outages were compared: pass a shorter period"
+            return (.tooLittleData, reason)
+        }
+        for (replay, incident) in zip(replays, incidents) where replay.verdict != .agrees && !incident.periods.isEmpty {
+            let began: String = date(incident.start.likely)
+            return (.tooLittleData, "the worst incident fits, but in the one at \(began), \(replay.reason)")
         }
         return (worst.verdict, worst.reason)
     }
@@ -110,16 +121,17 @@ struct LogReport {
     private func entry(_ incident: Incident) -> ReplayedRecording {
         let text = IncidentText(incident, in: logs)
         let downtime: LoggedDowntime = incident.downtime
-        // Without an upper bound, the margin is the time to FAIL with twice the default node timeout.
-        let margin: Int = max(
-            downtime.likely - downtime.shortest, downtime.longest.map { $0 - downtime.likely } ?? 60_000)
+        let margin: Double? = downtime.longest.map { (longest: Int) -> Double in
+            Double(max(downtime.likely - downtime.shortest, longest - downtime.likely))
+        }
+        let source: ReplayedRecording.TimeoutSource? = cluster.nodeTimeout == nil ? nil : cluster.timeoutSource
         var entry = ReplayedRecording(
             path: request.files[incident.evidence.first?.file ?? 0].path, engine: cluster.model.engine.rawValue,
-            masters: cluster.model.shape.masters, nodes: [], nodeTimeout: Int(cluster.model.conf.nodeTimeout),
-            nodeTimeoutSource: cluster.timeoutSource, noted: false, done: [text.summary], victims: text.victims,
+            masters: cluster.model.shape.masters, nodes: [], nodeTimeout: cluster.nodeTimeout,
+            nodeTimeoutSource: source, noted: false, done: [text.summary], victims: text.victims,
             caveats: [], repeatable: false, pingsKnown: false, replications: 0, missing: [], stages: [],
             transitions: [],
-            downtime: .init(measured: Double(downtime.likely), margin: Double(margin), ended: downtime.hasEnded))
+            downtime: .init(measured: Double(downtime.likely), margin: margin, ended: downtime.hasEnded))
         var details = LoggedIncident(
             began: date(incident.start.likely), beginning: incident.start.basis.rawValue,
             cause: incident.cause.rawValue,

@@ -36,7 +36,8 @@ struct RecordedCase {
     }
 
     private var nodeTimeout: String {
-        let text = "\(recording.nodeTimeout) ms"
+        guard let timeout = recording.nodeTimeout else { return "unknown" }
+        let text = "\(timeout) ms"
         switch recording.nodeTimeoutSource {
         case .reckoned: return "\(text) (inferred from PFAIL times)"
         case .assumed: return "unknown"

@@ -79,7 +79,7 @@ struct DowntimeHeadline {
         let all = result.recordings.compactMap(\.downtime)
         let compared = all.filter { $0.predicted != nil }
         let downtimes = compared.isEmpty ? all : compared
-        guard let measured = downtimes.map(\.measured).median, let margin = downtimes.map(\.margin).median else {
+        guard let measured = downtimes.map(\.measured).median, let margin = downtimes.compactMap(\.margin).median else {
             return nil
         }
         subject = downtimes.count > 1 ? "median downtime" : "downtime"

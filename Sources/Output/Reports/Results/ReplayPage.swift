@@ -297,7 +297,8 @@ struct ReplayPage {
             header: ["Recording", "Servers", "node timeout", "Actions", "Never simulated", "timing", "downtime"],
             rows: recordings.map { recording in
                 [
-                    recording.path, recording.engine, Amounts.setting(Double(recording.nodeTimeout)),
+                    recording.path, recording.engine,
+                    recording.nodeTimeout.map { Amounts.setting(Double($0)) } ?? "unknown",
                     recording.done.joined(separator: ", "), ReplayPage.unexpectedEvent(recording) ?? "nothing",
                     number(recording.timingSurprise), duration(recording.downtime?.measured),
                 ]

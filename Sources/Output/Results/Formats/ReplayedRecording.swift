@@ -90,8 +90,9 @@ package struct ReplayedRecording: Codable, Sendable {
     package struct Downtime: Codable, Sendable {
         /// The time that the recorder measured, in ms.
         package var measured: Double
-        /// The true time may differ by this much, because each change lies between two polls, in ms.
-        package var margin: Double
+        /// The true time may differ by this much, because each change lies between two polls, in ms; nil if logs
+        /// give no upper bound.
+        package var margin: Double?
         /// False if a shard still accepted no writes at the end.
         package var ended: Bool
         /// False if the recorder could not see some master, so that `measured` is only a lower bound.
@@ -102,7 +103,7 @@ package struct ReplayedRecording: Codable, Sendable {
         package var predictedForWorstShard: Prediction?
 
         package init(
-            measured: Double, margin: Double, ended: Bool, predicted: Prediction? = nil,
+            measured: Double, margin: Double?, ended: Bool, predicted: Prediction? = nil,
             predictedForWorstShard: Prediction? = nil
         ) {
             self.measured = measured
@@ -155,8 +156,8 @@ package struct ReplayedRecording: Codable, Sendable {
     package var masters: Int
     /// The node IDs by number, masters first.
     package var nodes: [String]
-    /// The value of `cluster-node-timeout`, in ms.
-    package var nodeTimeout: Int
+    /// The value of `cluster-node-timeout`, in ms; nil for logs if no model or setting gives it.
+    package var nodeTimeout: Int?
     /// The timeout is `told` by the servers, `set` by `--set`, `reckoned` from the times of PFAIL, or `assumed` from
     /// the model.
     package var nodeTimeoutSource: TimeoutSource?
@@ -206,7 +207,7 @@ package struct ReplayedRecording: Codable, Sendable {
     @OmittedIfNil package var incident: LoggedIncident?
 
     package init(
-        path: String, engine: String, masters: Int, nodes: [String], nodeTimeout: Int,
+        path: String, engine: String, masters: Int, nodes: [String], nodeTimeout: Int?,
         nodeTimeoutSource: TimeoutSource? = nil, noted: Bool, done: [String], victims: [String], caveats: [String],
         repeatable: Bool? = nil, pingsKnown: Bool, horizon: Double? = nil, lateness: Double? = nil, replications: Int,
         violation: Violation? = nil, unpredicted: Unpredicted? = nil, typed: [Note]? = nil,
