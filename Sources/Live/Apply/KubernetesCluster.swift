@@ -91,9 +91,14 @@ final class KubernetesCluster: ServerConnection {
             let pod = pods[server.name].map { state(of: $0, server, workload) }
             return ObservedCluster.Server(name: server.name, pod: pod, reply: .failure(CallFailure("it was not asked")))
         }
-        let nodes = withWorkers ? try client.objects(["get", "nodes"]) : []
         return ObservedCluster(
-            servers: servers, workloads: workloads.map(Self.workload), workers: nodes.map(Self.worker))
+            servers: servers, workloads: workloads.map(Self.workload), workers: withWorkers ? try readWorkers() : [])
+    }
+
+    /// Judges the workers by the workloads of the last reading.
+    func readWorkers() throws(CallFailure) -> [ObservedCluster.Worker] {
+        let pool = WorkerPool(workloads: workloads)
+        return try client.objects(["get", "nodes"]).map { Self.worker($0, in: pool) }
     }
 
     private static func labels(_ map: Fragment?) -> [String: String] {
@@ -160,13 +165,14 @@ final class KubernetesCluster: ServerConnection {
         return workload
     }
 
-    private static func worker(_ object: Fragment) -> ObservedCluster.Worker {
+    static func worker(_ object: Fragment, in pool: WorkerPool) -> ObservedCluster.Worker {
         let labels = labels(object[at: ["metadata", "labels"]])
         var worker = ObservedCluster.Worker(
             name: object.text("metadata", "name") ?? "", zone: KubernetesNode.zoneKeys.compactMap { labels[$0] }.first,
             isCordoned: object.text("spec", "unschedulable") == "true",
             isReady: condition("Ready", of: object)?.text("status") == "True")
         worker.labels = labels
+        pool.describe(object, in: &worker)
         return worker
     }
 

@@ -129,6 +129,7 @@ struct Preflight {
         if plan.change != nil { checks.append("objects") }
         if plan.kubernetes != nil { checks.append("permissions") }
         var start = Start(record: record, isResumed: false, checks: checks)
+        try checkWorkers(&start)
         // `newRecord` has just observed the cluster.
         let cluster = driver.lastObservation
         let hasOutdatedPods = cluster.servers.contains { $0.pod?.isOutdated == true }
@@ -172,12 +173,24 @@ struct Preflight {
         }
     }
 
+    /// The hardware that the user must provide first; nil if the plan needs none.
+    private var order: WorkerOrder? {
+        for case .awaitWorkers(let order) in plan.steps { return order }
+        return nil
+    }
+
+    private func checkWorkers(_ start: inout Start) throws(CallFailure) {
+        guard let order, let workers = try driver.kubernetes?.readWorkers() else { return }
+        if let shortfall = order.shortfall(among: workers) {
+            throw CallFailure("\(shortfall).\nFirst, \(order.text). Then run this command again.", isFinal: true)
+        }
+        start.checks.append("workers")
+    }
+
     /// Throws if a claim that the plan creates or enlarges can't be had. Call this after `preview`.
     private func checkClaims(of running: [String], _ start: inout Start) throws(CallFailure) {
-        guard let client = driver.kubernetes?.client, plan.claims != nil || plan.change?.recreated.isEmpty == false
-        else {
-            return
-        }
+        let needsClaims: Bool = plan.claims != nil || plan.change?.recreated.isEmpty == false || order != nil
+        guard let client = driver.kubernetes?.client, needsClaims else { return }
         try driver.claims?.requireExpandableVolumes()
         let written = (driver.objects?.previewedObjects ?? []) + (driver.kubernetes?.workloads ?? [])
         let result = try ClaimCheck.run(plan, client, written: written, servers: plan.servers.map(\.name))
@@ -185,7 +198,8 @@ struct Preflight {
         for server in running { try driver.claims?.expand(of: server, isDryRun: true) }
         start.warnings += Set(result.unchecked).sorted().map { "Not checked: \($0)." }
         start.warnings += [driver.claims?.warningAboutDirectories].compactMap(\.self)
-        if result.unchecked.isEmpty, plan.claims != nil { start.checks.append("claims") }
+        if let order, !result.unchecked.isEmpty { start.preparations.append(order.text) }
+        if result.unchecked.isEmpty, plan.claims != nil || order != nil { start.checks.append("claims") }
     }
 
     private func checkKeySizes(in cluster: ObservedCluster, _ start: inout Start) throws(CallFailure) {

@@ -12,17 +12,24 @@ check "the workload does not fit" not ask "${size[@]}" --patch fix
 answer '.cures[0].set | join(" ")' | tee -a summary
 check "the order has shards, CPU and workers" answer '["shards", "cpu.limit", "workers"] - [.cures[0].changes[].resource] == []'
 workers=$(answer '.cures[0].workers')
-
-commands_fail
-check "nothing changes without the workers" statefulset_has '.spec.replicas == 6'
-for number in $(seq 4 "$workers"); do add_workers "node$number"; done
-on_manual_step() {
-    [[ $1 =~ create\ ([0-9]+)\ empty\ PersistentVolumes ]] || fail "unexpected manual step: $1"
-    jq --argjson count "${BASH_REMATCH[1]}" \
-        'range($count) as $n | .items[0] | .metadata = {name: "new-\($n)"} | .spec.nfs.path = "/new-\($n)"' spare.json |
-        kubectl create -f -
-}
 shards=$(answer '.cures[0].shards')
+
+stops_with() {
+    if rehearse apply fix --yes >stop.txt 2>&1; then fail "apply does not stop"; fi
+    cat stop.txt
+    check "apply says: $1" grep "$1" stop.txt
+    check "nothing has changed" statefulset_has '.spec.replicas == 6'
+}
+stops_with "needs $workers workers, and found 3"
+for number in $(seq 4 "$workers"); do add_workers "node$number"; done
+kubectl taint node node4 node-role.kubernetes.io/control-plane:NoSchedule
+stops_with "and found $((workers - 1))"
+kubectl taint node node4 node-role.kubernetes.io/control-plane-
+stops_with "no PersistentVolume is free"
+volumes=$(grep -oPm 1 'create \K[0-9]+(?= empty PersistentVolumes)' fix/rehearse.plan)
+jq --argjson count "$volumes" \
+    'range($count) as $n | .items[0] | .metadata = {name: "new-\($n)"} | .spec.nfs.path = "/new-\($n)"' spare.json |
+    kubectl create -f -
 apply_patch $((2 * shards))
 expect_all_keys
 save_dump

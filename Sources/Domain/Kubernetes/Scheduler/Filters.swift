@@ -174,6 +174,13 @@ enum RequiredNodeAffinity {
     }
 }
 
+extension KubernetesNode {
+    /// Whether its labels and taints allow such a pod, whatever else runs on it.
+    package func admits(_ spec: PodSpec) -> Bool {
+        RequiredNodeAffinity.admits(self, spec) && Taints.firstUntolerated(of: self, by: spec) == nil
+    }
+}
+
 enum Taints {
     /// The first taint that keeps new pods away (NoSchedule or NoExecute) and that the pod does not tolerate.
     static func firstUntolerated(of node: KubernetesNode, by spec: PodSpec) -> Taint? {
