@@ -99,6 +99,8 @@ struct CapacityPageTests {
         var result = try sizing()
         result.summary?.start = "2030-12-31"
         #expect(PlanCalendar(result).date(11) == "November 2031")
+        #expect(PlanCalendar(result).when(1.5) == "in February 2031")
+        #expect(PlanCalendar(result).when(0.25) == "within 8 days")
     }
 
     @Test("Latency has marks for the normal load, the peak and the goal")

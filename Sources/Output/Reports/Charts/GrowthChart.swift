@@ -56,11 +56,10 @@ struct GrowthChart {
         var chart = LineChart(title: "Use over time", end: Chart.Point(span, top))
         chart.lines = shown.map { curve, ink in (ink, curve.line(\.use)) }
         chart.axisLabel = "Use, as a percentage of the limit"
-        chart.hasLabelsOutside = true
         chart.band = first.line(\.low) + first.line(\.high).reversed()
-        chart.horizontalRules = [LineChart.Mark(at: 1, text: "limit 100\u{A0}%", tone: .down)]
+        chart.scale = [LineChart.Mark(at: 1, text: "limit 100\u{A0}%", tone: .down)]
         // On a taller scale, the line at 50 % would be too close to the limit's.
-        if top < 4 { chart.horizontalRules.append(LineChart.Mark(at: 0.5, text: "50 %")) }
+        if top < 4 { chart.scale.append(LineChart.Mark(at: 0.5, text: "50 %")) }
         if let months = limit?.months, months > 0 {
             // Latency has no line here, because it has a chart of its own.
             let name: String = limit?.name == LatencyChart.limitName ? "latency goal" : "first limit"

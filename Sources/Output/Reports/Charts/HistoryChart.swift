@@ -39,7 +39,10 @@ struct HistoryChart {
         let span: Double = now + (series.forecast.last?.months ?? 0.1 * now)
         var chart = LineChart(title: title, end: Chart.Point(span, top))
         chart.lines = [(.navy, days.map { Chart.Point(position($0.date), $0.peak) }), (.first, line(\.peak))]
-        chart.axisLabel = "\(series.metric.rawValue.capitalizedFirst) of all shards together, from 0 to \(text(top))"
+        let quantity: String =
+            series.metric == .requests ? "Requests a second" : series.metric.rawValue.capitalizedFirst
+        chart.axisLabel = "\(quantity) of all shards together"
+        chart.scale = scale(below: top)
         chart.band = line(\.low) + line(\.high).reversed()
         chart.horizontalRules = rules(below: top)
         chart.verticalRules = [LineChart.Mark(at: now, text: "today")]
@@ -48,10 +51,23 @@ struct HistoryChart {
         let band = series.forecast.isEmpty ? "The growth is unknown." : "The band is the forecast's range."
         return chart.markup + Markup.legend(series.forecast.isEmpty ? [legend[0]] : legend)
             + Markup.note(
-                "The whole cluster. \(band) A line marks the total at which the fullest server reaches a limit.")
+                "The whole cluster. \(band) A line marks the total at which the fullest server reaches a limit, "
+                    + "which is less than the sum of the limits if the shards are uneven.")
     }
 
-    /// The lowest limits whose labels don't overlap, or a line for the scale if no limit is near.
+    /// Up to four round values above zero.
+    private func scale(below top: Double) -> [LineChart.Mark] {
+        let isMemory: Bool = series.metric == .memory
+        let steps: [Double] = sequence(first: 1.0) { $0 * (isMemory ? 8 : 10) }.prefix(20).flatMap {
+            [$0, 2 * $0, (isMemory ? 4 : 5) * $0]
+        }
+        guard let step = steps.first(where: { top / $0 < 5 }) else { return [] }
+        return stride(from: step, to: top, by: step).map { value in
+            LineChart.Mark(at: value, text: isMemory ? KubernetesUnits.bytes(value) : LatencyChart.short(value))
+        }
+    }
+
+    /// The lowest limits whose labels don't overlap.
     private func rules(below top: Double) -> [LineChart.Mark] {
         var rules: [LineChart.Mark] = []
         for limit in series.limits where limit.value < 0.92 * top && rules.count < Self.maxLimits {
@@ -67,8 +83,7 @@ struct HistoryChart {
             let label = "\(place)\(name)\(own)\(loss): \(text(limit.value)) in all"
             rules.append(LineChart.Mark(at: limit.value, text: label, tone: details.kind == .hard ? .down : .unknown))
         }
-        guard rules.isEmpty, let peak = series.days.map(\.peak).max() else { return rules }
-        return [LineChart.Mark(at: peak, text: "highest day, \(text(peak))")]
+        return rules
     }
 }
 

@@ -30,9 +30,8 @@ struct LatencyChart {
         var chart = LineChart(title: "Latency against traffic", end: Chart.Point(end, 1.6 * goal))
         chart.lines = [(.first, points.map { Chart.Point($0.requestsPerSecond, $0.seconds) })]
         chart.axisLabel = "Latency of the busiest master"
-        chart.hasLabelsOutside = true
         chart.exceededFrom = highestLoad
-        chart.horizontalRules = [
+        chart.scale = [
             LineChart.Mark(
                 at: goal, text: "goal \(Phrase.duration(goal * 1e9).replacing(" ", with: "\u{A0}"))", tone: .down),
             LineChart.Mark(at: goal / 2, text: Phrase.duration(goal / 2 * 1e9)),
@@ -69,7 +68,7 @@ struct LatencyChart {
     }
 
     /// Up to three digits: `950`, `72k` or `1.25M`.
-    private static func short(_ amount: Double) -> String {
+    static func short(_ amount: Double) -> String {
         if amount >= 999_500 { return "\(Phrase.factor(amount / 1e6))M" }
         return amount >= 1000 ? "\(Phrase.factor(amount / 1e3))k" : Phrase.factor(amount)
     }

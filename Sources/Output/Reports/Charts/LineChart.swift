@@ -20,12 +20,13 @@ struct LineChart {
     var band: [Chart.Point] = []
     /// The position from which the plot is shaded as beyond a limit.
     var exceededFrom: Double?
+    /// Rules with long labels, which lie on the plot.
     var horizontalRules: [Mark] = []
-    /// The labels of the horizontal rules are short, and go to the left of the plot, where no line crosses them.
-    var hasLabelsOutside: Bool = false
     /// Each has a row of its own above the plot, so that their labels never overlap.
     var verticalRules: [Mark] = []
     var ticks: [Chart.Tick] = []
+    /// Rules with short labels, to the left of the plot, where no line crosses them.
+    var scale: [Mark] = []
 
     /// Ticks end at this fraction of the axis, which leaves room for the last label.
     private static let lastTickFraction: Double = 0.85
@@ -38,11 +39,13 @@ struct LineChart {
         let labels = ticks.filter { $0.at < Self.lastTickFraction * end.x }.map { tick in
             "<span style=\"left:\(Markup.percent(tick.at / end.x))\">\(Markup.escaped(tick.text))</span>"
         }
-        let parts = [drawing] + horizontalRules.map(horizontal) + vertical(rules)
+        let parts =
+            [drawing] + scale.map { horizontal($0, tag: "small") } + horizontalRules.map { horizontal($0, tag: "i") }
+            + vertical(rules)
         let plot =
             "<div class=\"plot\" style=\"margin-top:\(Self.height(ofRows: rules.count))\">\(parts.joined())</div>"
         return Markup.element(
-            "div", class: hasLabelsOutside ? "lines inset" : "lines",
+            "div", class: scale.isEmpty ? "lines" : "lines inset",
             (axisLabel.map { [Markup.text("small", "↑ \($0)")] } ?? []) + [
                 plot, Markup.element("div", class: "axis", labels),
             ])
@@ -63,9 +66,9 @@ struct LineChart {
             + shapes.joined() + "</svg>"
     }
 
-    private func horizontal(_ rule: Mark) -> String {
+    private func horizontal(_ rule: Mark, tag: String) -> String {
         "<span class=\"\(rule.tone.rawValue)\" style=\"bottom:\(Markup.percent(rule.at / end.y))\">"
-            + "\(Markup.text("i", rule.text))</span>"
+            + "\(Markup.text(tag, rule.text))</span>"
     }
 
     /// A label is on the side of its rule that has room. Rules whose labels are on their left are the tallest, and on

@@ -18,28 +18,29 @@ struct PlanCalendar {
 
     init(start: CivilDate) { self.start = start }
 
-    /// `June 2027`, or `14 January 2027` within two months; nil without a first day.
+    /// `June 2027`; nil without a first day. No forecast knows the day.
     func date(_ months: Double, isShort: Bool = false) -> String? {
         guard let start, (0...Self.maxMonths).contains(months) else { return nil }
         // Whole months count by the calendar, even from a day that some months don't have.
-        let isWhole: Bool = months >= 2 && months == months.rounded()
+        let isWhole: Bool = months == months.rounded()
         let from: CivilDate = isWhole ? Self.firstOfMonth(start) : start
-        return Self.text(from.adding(months: months), withDay: months < 2, isShort: isShort)
+        return Self.text(from.adding(months: months), isShort: isShort)
     }
 
     /// `June 2027` for `2027-06-14`.
-    static func month(of date: String) -> String? { CivilDate(date).map { text($0, withDay: false, isShort: false) } }
+    static func month(of date: String) -> String? { CivilDate(date).map { text($0, isShort: false) } }
 
     /// Nil without a first day, or if the text is no date.
     func months(until date: String) -> Double? {
         start.flatMap { start in CivilDate(date).map { Double($0.days - start.days) / Self.daysPerMonth } }
     }
 
-    /// `now`, `in June 2027`, `on 14 January 2027` or `in 5.5 months`.
+    /// `now`, `in June 2027`, `within 9 days` or `in 5.5 months`.
     func when(_ months: Double) -> String {
         guard months > 0 else { return "now" }
         if months > CapacityLimit.datedMonths { return "in more than 5 years" }
-        return date(months).map { "\(months < 2 ? "on" : "in") \($0)" } ?? "in \(Phrase.months(months))"
+        if months < 1 { return "within \(Phrase.count(Int((months * Self.daysPerMonth).rounded(.up)), "day"))" }
+        return "in \(date(months) ?? Phrase.months(months))"
     }
 
     /// `until June 2027`, or `for 5.5 months`.
@@ -67,7 +68,7 @@ struct PlanCalendar {
             let (year, month, _) = Self.parts(of: date)
             guard date >= start, (12 * year + month - 1) % step == 0 else { return nil }
             let months = Double(date.days - start.days) / Self.daysPerMonth
-            return Chart.Tick(months, Self.text(date, withDay: false, isShort: true))
+            return Chart.Tick(months, Self.text(date, isShort: true))
         }
     }
 
@@ -80,9 +81,9 @@ struct PlanCalendar {
         return (numbers[0], numbers[1], numbers[2])
     }
 
-    private static func text(_ date: CivilDate, withDay: Bool, isShort: Bool) -> String {
-        let (year, month, day) = parts(of: date)
+    private static func text(_ date: CivilDate, isShort: Bool) -> String {
+        let (year, month, _) = parts(of: date)
         let name: String = monthNames[min(max(month, 1), 12) - 1]
-        return "\(withDay ? "\(day) " : "")\(isShort ? String(name.prefix(3)) : name) \(year)"
+        return "\(isShort ? String(name.prefix(3)) : name) \(year)"
     }
 }

@@ -36,9 +36,11 @@ struct CapacityCards {
             return Markup.element("li", title + [Markup.element("dl", facts)])
         }
         let title: String = order.outcome == .needed ? "The order" : "Options for later"
+        let cautions: [String] = order.cautions ?? []
+        let basis: String = Self.note(order.details.filter { !cautions.contains($0) })
         return Card(
             order.smaller == nil ? title : "A smaller cluster",
-            [Markup.element("ul", class: "options", items), Self.note(order.details)])
+            [Markup.element("ul", class: "options", items)] + cautions.map { Markup.text("p", $0) } + [basis])
     }
 
     /// A flag is marked as code, which is never broken across lines.

@@ -167,7 +167,8 @@ enum Stylesheet {
         @container (max-width:36rem){.bars.long{grid-template-columns:1fr}.long .axis{grid-column:1/3}\
         .bars.long li{grid-template-columns:1fr auto;column-gap:.8rem}.bars.long .track{grid-area:2/1/3/3}}
         .lines{padding-top:.4rem}.inset{padding-left:3.4rem}
-        .inset .plot i{position:absolute;right:100%;width:3.4rem;transform:translateY(-50%);text-align:right;\
+        .plot small{font-size:1em;padding-right:.3rem;\
+        position:absolute;right:100%;width:3.4rem;transform:translateY(-50%);text-align:right;\
         line-height:1.15;background:none}
         .plot{position:relative;height:13rem;font-size:.8rem}
         .plot>*{position:absolute}.plot svg{width:100%;height:100%}

@@ -18,9 +18,13 @@ struct CapacityScreen {
     private var calendar: PlanCalendar { PlanCalendar(result) }
     private var option: CapacityCure? { result.cures?.first ?? order.smaller }
 
+    /// The sentences that qualify the verdict. They are listed below the order.
+    private var caveats: [String] { (result.summary?.caveats ?? []).filter { result.verdict.contains(" \($0)") } }
+    private var verdict: String { caveats.reduce(result.verdict) { $0.replacing(" \($1)", with: "") } }
+
     func fill(_ report: inout Report) {
         let rows: [[String]] = option.map { OptionText(option: $0, result: result).changes } ?? []
-        let above: [String] = [result.verdict, order.summary, report.settingsLine, result.header.roles?.notice]
+        let above: [String] = [verdict, order.summary, report.settingsLine, result.header.roles?.notice]
             .compactMap(\.self)
         // The title, the closing line, and the blank lines.
         var room: Int = Self.maxLines - above.map(Self.lines).reduce(rows.count + 7 + report.notice.count, +)
@@ -35,7 +39,7 @@ struct CapacityScreen {
         }
         let table: [Report.Block] = rows.isEmpty ? [] : [.table(["size", "today", "", "new"], rows, left: [0, 2, 3])]
         report.opening = [
-            Report.Section(report.title, [.paragraph(result.verdict), .paragraph(order.summary)] + table)
+            Report.Section(report.title, [.paragraph(verdict), .paragraph(order.summary)] + table)
         ]
         report.sections = [Report.Section("", [.list(shown.sorted().compactMap { items[$0].text })], isPlain: true)]
         report.change = []
@@ -48,9 +52,12 @@ struct CapacityScreen {
         let cache: [String] = (result.cache?.allSentences ?? []).filter { !result.verdict.contains($0) }
         let arguments: String? = option.flatMap { OptionText(option: $0, result: result).arguments }
         var items: [Item] = (order.cautions ?? []).map { (.max, $0) }
+        if !caveats.isEmpty { items.append((.max, caveats.joined(separator: " "))) }
         items += [(3, arguments.map { "To try it: \($0)" }), (5, alternative), (6, nextLimits), (.max, failures)]
         items += cache.map { (result.cache?.hitRate?.sentences.contains($0) == true ? 8 : 2, $0) }
-        return items + [(7, workload), (4, assumptions)]
+        // A workload that has grown since it was written down may be the cause of the verdict.
+        let hasOutgrown: Bool = result.demand.grownSince != nil && result.fits == false
+        return items + [(hasOutgrown ? 7 : 2, workload), (4, assumptions)]
     }
 
     private var patchHint: String {
@@ -62,11 +69,15 @@ struct CapacityScreen {
     }
 
     private var alternative: String? {
-        guard let other = result.cures?.dropFirst().first else { return nil }
+        // A purchase that holds no more than the free setting does is no alternative.
+        let free: Double? = order.deferral?.months == nil ? order.deferral?.headroomPercent : nil
+        let others: ArraySlice<CapacityCure> = (result.cures ?? []).dropFirst()
+        guard let other = others.first(where: { $0.headroomPercent ?? .infinity > free ?? -1 }) else { return nil }
         let facts: [String?] = [
             other.months.map { "lasts \(calendar.until($0))" },
             other.headroomPercent.map { "margin \(Phrase.amount($0.rounded())) %" },
             OptionText(option: other, result: result).cost,
+            other.slowerEvents.map { "more downtime in \(Phrase.list($0))" },
         ]
         let known: String = facts.compactMap(\.self).joined(separator: "; ")
         return "Alternative: \(other.order)\(known.isEmpty ? "" : " (\(known))")."

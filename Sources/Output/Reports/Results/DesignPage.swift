@@ -3,14 +3,18 @@ import Wording
 
 extension DesignResult: Reportable {
     package func report(in room: Report.Room) -> Report {
-        DesignPage(result: self).report.headed(by: dashboard, in: room)
-            .interrupted(if: interrupted == true, in: room)
+        DesignPage(result: self, isBrief: room == .narrow && outcome == .met && !designs.isEmpty).report.headed(
+            by: dashboard, in: room
+        )
+        .interrupted(if: interrupted == true, in: room)
     }
 }
 
 /// A design or a change that meets a goal (`rehearse.design/v1`) as a report.
 struct DesignPage {
     let result: DesignResult
+    /// Keeps a new design on one screen.
+    var isBrief: Bool = false
 
     var report: Report {
         let goal = result.goal.joined(separator: ", ")
@@ -18,6 +22,11 @@ struct DesignPage {
             title: "A design for \(goal)", question: "What is the smallest design that meets \(goal)?",
             answer: [result.answer])
         Envelope(result.header, result.provenance, seed: result.seed).fill(&report)
+        if isBrief {
+            report.sections = [designs, Report.Section("", [.list(conditions + result.notes)], isPlain: true)]
+            report.closing = [.line("Use -o wide for all settings, and for the reasons why smaller designs fail.")]
+            return report
+        }
         let sections = [designs, changes.prominent(), gate, rejected.prominent(if: result.outcome != .met)]
         report.sections = sections.filter { !$0.isEmpty }
         report.closing = result.notes.map { .paragraph($0) }
@@ -32,16 +41,18 @@ struct DesignPage {
         let rows = [
             row("workers") { "\($0.workers) in \(Phrase.count($0.zones, "zone"))" },
             row("each worker") { "\($0.workerCores) cores, \($0.workerGiB) GiB" },
-            row("in total") { "\($0.workers * $0.workerCores) cores, \($0.workers * $0.workerGiB) GiB" },
-            row("shards") { "\($0.shards)" }, row("replicas per shard") { "\($0.replicasPerMaster)" },
-            row("memory request", \.memoryRequest), row("memory limit", \.memoryLimit), row("maxmemory", \.maxmemory),
+            row("shards") { "\($0.shards), with \(Phrase.count($0.replicasPerMaster, "replica")) each" },
+            row("memory request, limit") { "\($0.memoryRequest), \($0.memoryLimit)" }, row("maxmemory", \.maxmemory),
             row("CPU request", \.cpuRequest), row("volume", \.volume),
             row("node timeout") { Phrase.setting(Double($0.nodeTimeoutMs) * 1e6) },
+        ]
+        let details: [[String]] = [
+            row("all workers") { "\($0.workers * $0.workerCores) cores, \($0.workers * $0.workerGiB) GiB" },
             row("preStop hook, readiness probe") { yes($0.hook) },
             row("PodDisruptionBudget") { yes($0.disruptionBudget) }, row("failback job") { yes($0.failback) },
         ]
         let header = [""] + result.designs.map { $0.role == .cheapest ? "cheapest" : "next safer" }
-        let table = Report.Block.table(header, rows, left: [0, 1, 2])
+        let table = Report.Block.table(header, isBrief ? rows : rows + details, left: [0, 1, 2])
         return Report.Section("Designs", result.designs.isEmpty ? [] : [table], isPlain: true)
     }
 
@@ -54,11 +65,15 @@ struct DesignPage {
         return Report.Section("Changes", blocks)
     }
 
-    private var gate: Report.Section {
-        let lines = (result.gate?.conditions ?? []).map { condition in
+    private var conditions: [String] {
+        (result.gate?.conditions ?? []).map { condition in
             "\(condition.verdict.rawValue) \(condition.id): \(condition.found)"
                 + (condition.allowed == "-" ? "" : ". Allowed: \(condition.allowed)")
         }
+    }
+
+    private var gate: Report.Section {
+        let lines: [String] = conditions
         let commands = (result.gate?.conditions ?? []).flatMap { $0.needs ?? [] }.compactMap(\.command)
         let distinct = commands.enumerated().filter { commands.firstIndex(of: $0.element) == $0.offset }.map(\.element)
         let heading = result.proofSeed.map { "Gate results for the files, with seed \($0)" } ?? "Current gate results"

@@ -8,7 +8,8 @@ struct OptionText {
 
     /// An amount of money, with the currency if the prices name one.
     static func money(_ amount: Double, of result: CapacityResult) -> String {
-        let digits: String = amount.magnitude >= 100 ? Phrase.amount(amount) : Digits.fixed(amount, 2)
+        let isWhole: Bool = amount.magnitude >= 100 || amount == amount.rounded()
+        let digits: String = isWhole ? Phrase.amount(amount) : Digits.fixed(amount, 2)
         return digits + (result.order?.currency.map { "\u{A0}\($0)" } ?? "")
     }
 
@@ -37,6 +38,7 @@ struct OptionText {
             ("Cost", cost), ("Lasts", option.months.map(PlanCalendar(result).until)),
             ("Margin", option.headroomPercent.map { "\(Phrase.amount($0.rounded())) % more workload" }),
             ("With a zone lost", option.holdsWithoutZone.map { $0 ? "enough room" : "not covered" }),
+            ("More downtime in", option.slowerEvents.map { Phrase.list($0) }),
             ("Takes", option.seconds > 0 ? RolloutResult.time(option.seconds) : nil),
             ("Risk", option.risk.isEmpty ? nil : option.risk),
         ]
