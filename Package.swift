@@ -318,9 +318,8 @@ let package = Package(
         module(
             "Sizing",
             [
-                "Alternatives", "Assessment", "Capacity", "ClusterModel", "LoadSimulator", "RedisCluster", "Runbook",
-                "Statistics",
-                "Survival", "SystemModel",
+                "Alternatives", "Assessment", "Capacity", "ClusterModel", "LoadSimulator", "Planning", "RedisCluster",
+                "Rollouts", "Runbook", "Statistics", "Survival", "SystemModel", "Wording",
             ]),
         // Recognises the lines of servers' logs, in a stream of any size. Imports nothing.
         optimised("LogLines"),

@@ -10,6 +10,8 @@ struct OrderCommandTests {
     func screen(model: String) throws {
         let run = try Tool.shell("COLUMNS=110 \"$REHEARSE\" capacity models/\(model) --runs 2", in: Tool.package)
         #expect(run.output.count { $0 == "\n" } <= 30 && run.output.contains("Next limits"), "\(run)")
+        guard model == "two-nodes-six-pods" else { return }
+        #expect(run.output.replacing(/\s+/, with: " ").contains(/Alternative: [^)]*more downtime in/), "\(run)")
     }
 
     @Test("The overview names a missed latency target, which fails no gate on events")
@@ -26,10 +28,11 @@ struct OrderCommandTests {
     func fromNothing() throws {
         let scratch = try Scratch()
         let design = try Tool.shell(
-            "\"$REHEARSE\" capacity --set data=1GB --set traffic=150k --set value-size=500 "
+            "COLUMNS=110 \"$REHEARSE\" capacity --set data=1GB --set traffic=150k --set value-size=500 "
                 + "--set replicas=1 --set workers=4 --patch new", in: scratch.url)
         let text: String = design.output.replacing(/\s+/, with: " ")
         #expect(design.status == 0 && text.contains("values of 500 B") && text.contains("20 % of the"), "\(design)")
+        #expect(design.output.count { $0 == "\n" } <= 30, "\(design)")
         let gate = try Tool.shell(
             "\"$REHEARSE\" capacity new --fail-on full --runs 2 && cat new/rehearse.policy", in: scratch.url)
         #expect(gate.status == 0 && gate.output.contains("lose-worker: 45s"), "\(gate)")

@@ -29,15 +29,15 @@ struct WorkBudgetTests {
     static let budgets = [
         Budget("the reference", Tool.twoNodes, runs: 1621, events: 4_520_000),
         Budget("another timeout", "what-if \(Tool.twoNodes) timeout=2s", runs: 1750, events: 3_470_000),
-        Budget("its capacity", "capacity \(Tool.twoNodes)", runs: 1071, events: 2_430_000),
+        Budget("its capacity", "capacity \(Tool.twoNodes)", runs: 755, events: 1_790_000),
         Budget("a deleted master", "run \(Tool.twoNodes) delete-master", runs: 1438, events: 3_520_000),
         Budget("a drain", "run \(Tool.twoNodes) drain", runs: 1645, events: 5_620_000),
         Budget("a restart of all pods", "run \(Tool.twoNodes) restart-all", runs: 1452, events: 3_710_000),
         Budget("clients", "clients \(Tool.twoNodes)", runs: 299, events: 600_000),
         Budget(
             "a full cache",
-            "capacity Tests/FixedModels/full-cache --set demand.keys=90M --set demand.writes=2k --runs 2", runs: 1005,
-            events: 2_540_000),
+            "capacity Tests/FixedModels/full-cache --set demand.keys=90M --set demand.writes=2k --runs 2", runs: 821,
+            events: 2_350_000),
         Budget(
             "a plan for a cache of 12 pods",
             "diff \(cache)/old.yaml \(cache)/new.yaml --on \(cache)/cluster.yaml --on \(cache)/nodes.txt "

@@ -1,7 +1,11 @@
 import Answers
+import Capacity
+import Foundation
+import ModelFile
 import Requests
 import Results
 import ScratchModels
+import Testing
 
 /// A small cluster of three shards with one replica each, for the tests of orders.
 struct DrawnCluster: CustomStringConvertible {
@@ -25,6 +29,11 @@ struct DrawnCluster: CustomStringConvertible {
     var settings: [String] = []
     var months = 0.0
 
+    /// `ORDER_SEEDS=30` draws more clusters.
+    static func seeds(_ usual: UInt64) -> ClosedRange<UInt64> {
+        1...max(usual, ProcessInfo.processInfo.environment["ORDER_SEEDS"].flatMap(UInt64.init) ?? 0)
+    }
+
     var description: String {
         Mirror(reflecting: self).children.map { "\($0.label ?? ""): \($0.value)" }.joined(separator: ", ")
     }
@@ -35,9 +44,14 @@ struct DrawnCluster: CustomStringConvertible {
             var request = CapacityRequest(StudyOptions(input, runs: 2, seed: seed))
             request.months = months
             request.isGate = true
+            request.isBrief = true
             request.simulatesEvents = simulatesEvents
             return try request.answer().answer.result
         }
+    }
+
+    func model(adding words: [String] = []) throws -> CapacityModel {
+        try #require(withInput(adding: words) { CapacityModel(try $0.read().model) })
     }
 
     func withInput<Value>(adding words: [String] = [], _ body: (ClusterInput) throws -> Value) throws -> Value {

@@ -31,13 +31,9 @@ struct OrderLawTests {
         return cluster
     }
 
-    private func model(of cluster: DrawnCluster, adding words: [String] = []) throws -> CapacityModel {
-        try #require(cluster.withInput(adding: words) { CapacityModel(try $0.read().model) })
-    }
-
     /// Whether the workload of the last month fits, times a margin, and no drain or loss has become harmful.
     private func holds(_ words: [String], in cluster: DrawnCluster, margin: Double) throws -> Bool {
-        let (today, changed) = (try model(of: cluster), try model(of: cluster, adding: words))
+        let (today, changed) = (try cluster.model(), try cluster.model(adding: words))
         let later: Demand = changed.demand.after(months: cluster.months).withClients(times: margin)
         let domains = changed.model.faultDomains
         return changed.limits(later).allSatisfy { $0.ratio <= 1 }
@@ -48,7 +44,7 @@ struct OrderLawTests {
             && LoadStudy(changed, at: later, seed: 9, runCount: 1)?.use(at: margin) ?? 0 <= 1
     }
 
-    @Test("It lasts, and is needed, harmless, one answer and stable", arguments: 1...6 as ClosedRange<UInt64>)
+    @Test("It lasts, and is needed, harmless, one answer and stable", arguments: DrawnCluster.seeds(3))
     func laws(seed: UInt64) throws {
         var cluster: DrawnCluster = Self.draw(seed: seed)
         let result: CapacityResult = try cluster.answer()
@@ -64,7 +60,7 @@ struct OrderLawTests {
             #expect(try !holds(words + ["workers=\(workers - 1)"], in: cluster, margin: 1.1), "\(words) \(cluster)")
         }
 
-        let quick = try #require(CapacityVerdict(try model(of: cluster), seed: 1, effort: .quick).limits.mostUrgent)
+        let quick = try #require(CapacityVerdict(try cluster.model(), seed: 1, effort: .quick).limits.mostUrgent)
         let months: Double? = result.limits.first { $0.name == quick.limit.name.rawValue }?.months
         #expect(months == result.limits.compactMap(\.months).min(), "\(cluster)")
 
@@ -82,8 +78,8 @@ struct OrderLawTests {
     @Test("A drain needs room for all pods of the worker at once")
     func drains() throws {
         let cluster = DrawnCluster(workers: 2, workerMemory: "12Gi", isOnNFS: true, settings: ["demand.keys=1M"])
-        #expect(try model(of: cluster).undrainableWorkers == [])
-        #expect(try model(of: cluster, adding: ["cpu-request=900m"]).undrainableWorkers?.count == 2)
+        #expect(try cluster.model().undrainableWorkers == [])
+        #expect(try cluster.model(adding: ["cpu-request=900m"]).undrainableWorkers?.count == 2)
     }
 
     @Test("A free setting is named with the time that it gains, and the sizes are round")

@@ -1,3 +1,4 @@
+import Capacity
 import Randomness
 import Results
 import TestTraits
@@ -31,7 +32,7 @@ struct OrderTests {
         return cluster
     }
 
-    @Test("Every option passes the gate, and the table follows the first", arguments: 1...10 as ClosedRange<UInt64>)
+    @Test("Every option passes the gate, and the table follows the first", arguments: DrawnCluster.seeds(6))
     func drawnClusters(seed: UInt64) throws {
         let cluster = Self.draw(seed: seed)
         let result = try cluster.answer()
@@ -45,12 +46,15 @@ struct OrderTests {
             #expect(withMargin.compactMap(\.monthlyCost) == withMargin.compactMap(\.monthlyCost).sorted())
         }
         for cure in cures + [order.smaller].compactMap(\.self) {
-            let changed = try cluster.answer(adding: #require(cure.set))
-            #expect(!changed.fails && changed.fits != false, "\(cure.order): \(changed.verdict) \(cluster)")
-            #expect(changed.fits == true || cluster.workerMemory == nil)
-            #expect(changed.servers.allSatisfy { $0.worker != nil } && changed.servers.count == 2 * cure.shards)
+            // The gate's verdict, without another search for sizes.
+            let changed: CapacityModel = try cluster.model(adding: #require(cure.set))
+            let verdict = CapacityVerdict(changed, seed: 1, effort: .runs(2, months: cluster.months))
+            #expect(!verdict.limits.contains { $0.isReached(within: cluster.months) }, "\(cure.order) \(cluster)")
+            #expect(changed.unknown(at: changed.demand).isEmpty || cluster.workerMemory == nil)
+            let servers: [ClusterSite.Server] = changed.site.servers
+            #expect(servers.allSatisfy { $0.worker != nil } && servers.count == 2 * cure.shards)
             #expect(cure.months ?? .infinity >= cluster.months)
-            #expect(changed.servers[0].files.volume ?? 0 >= result.servers[0].files.volume ?? 0)
+            #expect(changed.volumeBytes ?? 0 >= result.servers[0].files.volume ?? 0)
             #expect(cure.headroomPercent ?? .infinity >= (cure.set == cures.first?.set ? 100 * order.headroom - 1 : 0))
         }
         guard order.outcome == .needed, let first = cures.first else { return }

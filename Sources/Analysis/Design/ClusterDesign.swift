@@ -1,9 +1,12 @@
 package import Capacity
+import Sizing
 
 /// One candidate for a new cluster: a layout, with the sizes and the safeguards that follow from it.
 package struct ClusterDesign: Sendable, Equatable {
     package let layout: ClusterLayout
     package let sizes: ServerSizes
+    /// That of `sizes`, rounded up as far as the memory limit allows.
+    package let maxMemory: Double
     /// `cluster-node-timeout`, ms.
     package var nodeTimeout: Int64
     package let workerSafety: RoleRules.Safety
@@ -11,7 +14,10 @@ package struct ClusterDesign: Sendable, Equatable {
 
     package init(_ layout: ClusterLayout, sizes: ServerSizes, nodeTimeout: Int64) {
         self.layout = layout
-        self.sizes = sizes
+        self.sizes = sizes.orderable
+        maxMemory = ServerSizes.rounded(
+            maxMemory: sizes.maxMemory, within: sizes.orderable.memoryLimit / sizes.memoryLimit,
+            by: ServerSizes.orderable)
         self.nodeTimeout = nodeTimeout
         let rules = RoleRules(layout)
         workerSafety = rules.safety(losing: .worker)

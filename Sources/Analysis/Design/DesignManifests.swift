@@ -123,7 +123,7 @@ extension ClusterDesign {
     /// - Parameters:
     ///   - sample: the cluster that the designs were sized for. Its backlog and buffer limit count as minimums.
     package func directives(like sample: SystemModel, _ sizing: SizingDirectives) -> [(name: String, value: String)] {
-        let lines = [("cluster-node-timeout", "\(nodeTimeout)"), ("maxmemory", Self.size(sizes.maxMemory))]
+        let lines = [("cluster-node-timeout", "\(nodeTimeout)"), ("maxmemory", Self.size(maxMemory))]
         guard let backlog = sizes.backlog, let buffer = sizes.replicaBuffer else { return lines }
         let sampleBacklogBytes = Double(sample.conf.replicationBacklogBytes)
         let limit = "replica \(Self.size(max(buffer, sampleBacklogBytes, sizing.replicaBufferHard))) 0 0"

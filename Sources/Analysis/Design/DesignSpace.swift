@@ -48,7 +48,7 @@ package struct DesignSpace {
         for shards in shardCounts(fixed.shards, latency, sketch: { sketch($0, fixed.replicas ?? 1) }) {
             for replicas in fixed.replicas.map({ [$0] }) ?? [0, 1, 2] {
                 add(shards: shards, replicas: replicas, fixed) {
-                    ServerSizes(sketch(shards, replicas, podsPerWorker: $0), for: demand).orderable
+                    ServerSizes(sketch(shards, replicas, podsPerWorker: $0), for: demand)
                 }
             }
         }
@@ -99,7 +99,7 @@ package struct DesignSpace {
 
     /// - Parameter sized: the sizes of a server, given the number of pods on its worker.
     private mutating func add(shards: Int, replicas: Int, _ fixed: Fixed, sized: (Int) -> ServerSizes) {
-        let sizes: ServerSizes = sized(1)
+        let sizes: ServerSizes = sized(1).orderable
         let servers = shards * (replicas + 1)
         guard excess(of: sizes) == nil else { return }
         for zones in fixed.zones.map({ [$0] }) ?? [1, 3] where zones <= servers {

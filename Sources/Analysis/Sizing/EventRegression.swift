@@ -44,7 +44,7 @@ package struct EventRegression {
 }
 
 extension SizeOption {
-    var isHarmful: Bool { regressions.contains { $0.effect == .stopsRecovering } }
+    package var isHarmful: Bool { regressions.contains { $0.effect == .stopsRecovering } }
 }
 
 extension OptionCheck {

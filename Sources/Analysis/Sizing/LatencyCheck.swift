@@ -26,6 +26,8 @@ package struct LatencyCheck {
     /// A single run may be lucky, so only this fraction of its load counts as met.
     private static let trust: Double = 0.95
     private static let bisections: Int = 4
+    /// The length of the runs that only measure the distance to the target, once it is clearly met or missed.
+    private static let coarseRoundTrips: Double = 250_000
 
     package init(seed: UInt64, runCount: Int = RequestForecast.usualRuns, shouldStop: @escaping () -> Bool = { false })
     {
@@ -45,15 +47,21 @@ package struct LatencyCheck {
     ///   - amounts: the planned workload, which is that of the next `months`.
     ///   - other: the reach of the other limits. Beyond it, the factor may be given as infinite.
     func reach(of model: CapacityModel, at amounts: Demand, in months: Double, upTo other: Reach) -> Reach {
-        guard let planned = study(of: model, at: amounts), let saturating = planned.setup.saturatingFactor else {
+        guard var planned = study(of: model, at: amounts), let saturating = planned.setup.saturatingFactor else {
             return Reach(factor: .infinity)
         }
         var passing: Double = (1 + max(amounts.headroom, Self.noise)) / Self.trust
-        guard planned.use(at: passing) <= Self.clearUse else { return forecast(of: model, at: amounts, in: months) }
+        guard planned.use(at: passing) <= Self.clearUse else {
+            // A clear miss is not worth more runs.
+            let lower: Double = (1 + amounts.headroom) * (1 - 2 * Self.noise)
+            guard planned.use(at: lower) > 1 else { return forecast(of: model, at: amounts, in: months) }
+            return Reach(factor: min(lower, coarseStudy(of: model, at: amounts)?.largestFactor()?.value ?? 0))
+        }
+        planned.maxRoundTrips = Self.coarseRoundTrips
         let end: Double? = RequestForecast.lastMonth(
             of: model.demand, in: months...max(months, other.months ?? .infinity)
         ) {
-            study(of: model, at: $0)?.use(at: 1 / Self.trust) ?? 0 <= 1
+            coarseStudy(of: model, at: $0)?.use(at: 1 / Self.trust) ?? 0 <= 1
         }
         var failing: Double = min(saturating, other.factor / Self.trust)
         if failing <= passing || planned.use(at: failing) <= 1 { return Reach(factor: .infinity, months: end) }
@@ -68,17 +76,20 @@ package struct LatencyCheck {
         LoadStudy(model, at: amounts, seed: seed, runCount: 1, shouldStop: shouldStop)
     }
 
+    private func coarseStudy(of model: CapacityModel, at amounts: Demand) -> LoadStudy? {
+        var study: LoadStudy? = study(of: model, at: amounts)
+        study?.maxRoundTrips = Self.coarseRoundTrips
+        return study
+    }
+
     private func forecast(of model: CapacityModel, at amounts: Demand, in months: Double) -> Reach {
-        func coarseFactor() -> Double { study(of: model, at: amounts)?.largestFactor()?.value ?? 0 }
-        // A clear miss is not worth more runs.
-        let lower: Double = 1 - 2 * Self.noise
-        if study(of: model, at: amounts)?.use(at: lower) ?? 0 > 1 { return Reach(factor: min(lower, coarseFactor())) }
+        func factorOfOneRun() -> Double { study(of: model, at: amounts)?.largestFactor()?.value ?? 0 }
         guard
             let forecast = RequestForecast(
                 model, seed: seed, effort: .runs(runCount, months: months), shouldStop: shouldStop)
-        else { return Reach(factor: coarseFactor()) }
+        else { return Reach(factor: factorOfOneRun()) }
         var factor: Double = forecast.highestTraffic / amounts.requests
-        if forecast.isReachedEarly, months > 0 { factor = min(factor, coarseFactor()) }
+        if forecast.isReachedEarly, months > 0 { factor = min(factor, factorOfOneRun()) }
         if forecast.limit.isReached(within: months) { factor = min(factor, 0.99) }
         return Reach(factor: factor, months: forecast.limit.months)
     }

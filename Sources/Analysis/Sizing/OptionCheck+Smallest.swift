@@ -1,4 +1,4 @@
-import Capacity
+package import Capacity
 import SystemModel
 
 /// Keeps an order from buying more than it needs. Round sizes and advice are added only if they take no more workers.
@@ -26,6 +26,7 @@ extension OptionCheck {
         if Set(best.change.sizes.keys).subtracting([.workers]) == [.shards, .backlog] {
             adopt(today.sizes.filter { $0.key == .backlog }, in: &best)
         }
+        adopt(best.change.sizes.filter { $0.key == .backlog }.mapValues(ServerSizes.orderable), in: &best)
         return best
     }
 
@@ -63,11 +64,7 @@ extension OptionCheck {
         let resources: [SizedResource] = [.memoryLimit, .memoryRequest, .replicaBuffer, .volume]
         var sizes: Sizes = change.sizes.filter { resources.contains($0.key) }.mapValues(round)
         if let bytes = change.sizes[.maxMemory], let limit = sizes[.memoryLimit] ?? today.sizes[.memoryLimit] {
-            // A full server must still refuse writes before it is OOM-killed.
-            let choices: [Double] = [
-                round(bytes), ServerSizes.rounded(bytes, steps: 4), ServerSizes.rounded(bytes, steps: 8),
-            ]
-            sizes[.maxMemory] = choices.first { $0 / bytes <= limit / change.neededMemory }
+            sizes[.maxMemory] = ServerSizes.rounded(maxMemory: bytes, within: limit / change.neededMemory, by: round)
         }
         return sizes
     }
@@ -93,5 +90,15 @@ extension OptionCheck {
         option.factor = min(option.factor, latencyLimit?.factor ?? .infinity)
         // A gain of a few days is worth naming only if the cluster does not fit today.
         return option.months ?? .infinity > (first > 0 ? first + 0.25 : 0) ? option : nil
+    }
+}
+
+extension ServerSizes {
+    /// The roundest `maxmemory` with which a full server still refuses writes before it is OOM-killed.
+    ///
+    /// - Parameter slack: the memory limit, as a multiple of the one that `bytes` needs.
+    package static func rounded(maxMemory bytes: Double, within slack: Double, by round: (Double) -> Double) -> Double {
+        let choices: [Double] = [round(bytes)] + [4, 8, 16].map { rounded(bytes, steps: $0) }
+        return choices.first { $0 / bytes <= slack } ?? bytes
     }
 }

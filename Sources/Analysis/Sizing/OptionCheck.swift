@@ -17,7 +17,7 @@ package struct SizeOption {
     package internal(set) var factor: Double
     /// With another seed, it might miss its margin on the latency.
     var isNearLatencyLimit: Bool = false
-    /// The events that are worse than today. Only the recommended option is simulated.
+    /// The events that are worse than today.
     package internal(set) var regressions: [EventRegression] = []
 }
 
@@ -194,15 +194,17 @@ struct OptionCheck {
             ?? []
     }
 
-    /// Adds the time and the margin that the formulas allow. These forecasts are those of `--fail-on full`.
+    /// Adds the time and the margin that the formulas allow.
     func option(_ candidate: Candidate) -> SizeOption {
         let (change, model, isReadBack) = candidate
-        let forecasts = LimitForecast.all(of: model, in: groups(of: candidate)).filter { counts($0.limit) }
+        let months: Double? = LimitForecast.firstMonth {
+            !exceeded(in: model, at: model.demand.after(months: $0), groups(of: candidate)).isEmpty
+        }
         let factor: Double? = Bisection.first(in: 1...1e6, within: 1.002) {
             !exceeded(in: model, at: amounts.withClients(times: $0), groups(of: candidate)).isEmpty
         }
         return SizeOption(
-            change: change, model: model, isReadBack: isReadBack, months: forecasts.compactMap(\.months).min(),
+            change: change, model: model, isReadBack: isReadBack, months: months,
             factor: (factor ?? .infinity) / 1.002)
     }
 

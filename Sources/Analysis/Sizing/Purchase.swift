@@ -139,27 +139,22 @@ package enum Purchase {
 }
 
 extension Purchase.Order {
-    /// Recommends the best option after which every event still recovers, if there is one. Nil without options.
+    /// Keeps the options after which every event still recovers, if there are any. Nil without options.
     fileprivate init?(_ search: SizeSearch, _ plan: CapacityPlan, monthsLeft: Double, _ events: Assessment?) {
-        var options: [SizeOption] = search.options
-        guard !options.isEmpty else { return nil }
-        for index in options.indices {
-            guard let events, let found = try? EventRegression.all(of: options[index], comparedWith: events) else {
-                break
-            }
-            options[index].regressions = found
-            if options[index].isHarmful { continue }
-            options.removeFirst(index)
-            break
+        func simulated(_ original: SizeOption) -> SizeOption {
+            var option: SizeOption = original
+            if let events { option.regressions = (try? EventRegression.all(of: option, comparedWith: events)) ?? [] }
+            return option
         }
+        let all: [SizeOption] = search.options.map(simulated)
+        guard let best = all.first else { return nil }
         var check: OptionCheck = search.check
-        if options[0].isHarmful, let events, let spread = try? check.spreading(options[0], comparedWith: events) {
-            options = [spread]
-        }
+        var options: [SizeOption] = all.filter { !$0.isHarmful }
+        if options.isEmpty, let events { options = [(try? check.spreading(best, comparedWith: events)) ?? best] }
         if check.undrainable == nil, options[0].model.undrainableWorkers?.isEmpty == false {
             options[0].regressions.append(EventRegression(kind: .drain, effect: .leavesPodPending))
         }
-        if let narrow = search.narrow { options.insert(narrow, at: 1) }
+        if let narrow = search.narrow.map(simulated), !narrow.isHarmful { options.insert(narrow, at: 1) }
         let mayDefer: Bool = check.aim == .fit && !options[0].change.isFree
         self.init(
             options: Array(options.prefix(SizeSearch.maxOptions)),

@@ -67,6 +67,9 @@ package struct SizeChange {
 
     package var id: Kind { kinds.first ?? (sizes[.memoryRequest] == nil ? .settings : .moreMemory) }
 
+    /// Whether it changes the shards or the workers, and so the places of the servers.
+    package var changesLayout: Bool { ([.shards, .workers] + SizedResource.ofWorker).contains { sizes[$0] != nil } }
+
     /// Whether it changes only redis.conf or the slots.
     var isFree: Bool { Set(sizes.keys).isSubset(of: [.maxMemory, .backlog, .replicaBuffer, .maxClients]) }
 

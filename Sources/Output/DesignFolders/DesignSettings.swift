@@ -79,8 +79,8 @@ package struct DesignSettings {
         guard inputs.demand.keys.value > 0 else {
             throw ModelError([
                 Diagnostic(
-                    at: .start(of: "--goal"), "no workload", "a new cluster is sized for its keys and writes",
-                    instead: "add --set data=50GB --set traffic=200k, or pass a file with --demand")
+                    at: .option("data"), "no workload", "a new cluster needs the amount of its data",
+                    instead: "add --set data=50GB, or pass a file with --demand")
             ])
         }
         let choiceKeys = Self.choices.map(\.key).joined(separator: ", ")

@@ -104,7 +104,7 @@ package struct DesignWriter {
         let deployment = ClusterState(loaded.model).kubernetes
         let checks: [(name: String, actual: Double?, expected: Double)] = [
             ("memory limit", deployment?.containers[0].limits.memoryBytes.map(Double.init), design.sizes.memoryLimit),
-            ("maxmemory", try loaded.sizingDirectives().maxMemory, design.sizes.maxMemory),
+            ("maxmemory", try loaded.sizingDirectives().maxMemory, design.maxMemory),
             ("volume size", loaded.dataVolumeBytes.map(Double.init), design.volumeBytes),
             ("node timeout", Double(loaded.model.conf.nodeTimeout), Double(design.nodeTimeout)),
             ("number of pods", Double(loaded.model.shape.nodes), Double(design.layout.servers)),

@@ -121,12 +121,17 @@ package struct LoadStudy {
     /// common random numbers, and the result is the mean of the runs with Student's interval. Nil without load.
     ///
     /// - Parameters:
-    ///   - distant: no more runs are made once the result is clearly above this multiple.
+    ///   - distant: a result that is clearly above this multiple gets fewer and shorter runs.
     ///   - observe: gets each load that the first run tries, and its latency at the target's quantile in ns.
     package func largestFactor(distant: Double = .infinity, observe: (Double, Double) -> Void = { _, _ in })
         -> Estimate?
     {
         guard let saturatingFactor = setup.saturatingFactor else { return nil }
+        var coarse: LoadStudy = self
+        coarse.maxRoundTrips = RequestForecast.roundTripsOfShortRun
+        if maxRoundTrips > coarse.maxRoundTrips, use(at: RequestForecast.errorOfShortRun * distant) <= 1 {
+            return coarse.largestFactor(distant: distant, observe: observe)
+        }
         let loads = LoadScale(highest: saturatingFactor)
         // Runs differ little, so each search starts from the previous result.
         var lastPassingStep: Int? = expectedUtilization.map(LoadScale.step)

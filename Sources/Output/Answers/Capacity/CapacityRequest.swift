@@ -5,6 +5,7 @@ import Dataset
 import Findings
 import ModelFile
 import ModelSources
+import Planning
 package import Requests
 package import Results
 import SavedText
@@ -23,7 +24,7 @@ package struct CapacityRequest {
     package var months = 0.0
     /// True with `--fail-on full`.
     package var isGate = false
-    /// False leaves out the events and their breaking points, on which neither the verdict nor the order depends.
+    /// False leaves out the events and their breaking points, so that no option is checked for harm.
     package var simulatesEvents = true
     /// Only the brief screen will be shown.
     package var isBrief: Bool = false
@@ -84,12 +85,24 @@ package struct CapacityRequest {
         if input.host.isInterrupted { result.interrupted = true }
         let conditions = report.headline.conditions
         if isGate { result.gate = .init(conditions) }
-        let resizing = report.resizing?.proposal(for: loaded)
-        let patch = PlannedPatch(
-            fixes: [resizing?.proposal].compactMap(\.self), reader: input.patchReader(of: loaded), input: input,
-            preview: .init(command: "capacity", options: arguments), omission: resizing?.omission,
-            order: purchase?.followed.flatMap { OrderPlan($0, today: model, options) })
+        let orderPlan: OrderPlan? = purchase?.followed.flatMap { OrderPlan($0, today: model, options) }
+        let patch: PlannedPatch = patch(of: report.resizing, order: orderPlan, for: loaded)
         return (Answer(result: result, patch: patch, isComplete: !input.host.isInterrupted), conditions)
+    }
+
+    /// If one plan can't carry out the order, the patch has only its sizes. That plan waits for the workers too.
+    private func patch(of resizing: Resizing?, order: OrderPlan?, for loaded: LoadedModel) -> PlannedPatch {
+        let hardware: OrderedHardware? = order?.hardware
+        let sizes: (proposal: Proposal, omission: String?)? = resizing?.proposal(for: loaded, wait: hardware?.wait)
+        var reader: FilePatchReader = input.patchReader(of: loaded)
+        if let hardware {
+            reader = FilePatchReader(loaded.replacingModel(by: hardware.added(to: loaded.model)), reader.rereader) {
+                hardware.added(to: $0.withLayout(forScenario: nil).model)
+            }
+        }
+        return PlannedPatch(
+            fixes: [sizes?.proposal].compactMap(\.self), reader: reader, input: input,
+            preview: .init(command: "capacity", options: arguments), omission: sizes?.omission, order: order)
     }
 
     /// The amounts that the user has written in a file, but that the history overrides.
@@ -133,8 +146,27 @@ package struct CapacityRequest {
         let effort: Effort = options.effort(runs: SampleSize(model).runCount, isFixed: false)
         var study = OverviewStudy(Assessment(ClusterState(risks.declared(for: model)), effort).using(limits))
         try? study.simulate(study.kindsWithBreakingPoint)
-        try? study.findBreakingPoints()
+        if isBrief, let distant = try? distantBreakingPoints(of: study, within: limits) {
+            study.add(distant)
+        } else {
+            try? study.findBreakingPoints()
+        }
         return study
+    }
+
+    /// The breaking points from a few runs each, if all are too distant for the brief screen; otherwise nil.
+    private func distantBreakingPoints(of study: OverviewStudy, within limits: [LimitForecast]) throws
+        -> [BreakingPoint]?
+    {
+        guard let demand = study.assessment.model.workload?.demand else { return nil }
+        let later: Demand = demand.largest(within: max(months, Purchase.outlook))
+        let growth: Double = max(
+            1, later.keys.value / max(1, demand.keys.value), later.requests / max(1, demand.requests))
+        guard let first = limits.filter({ $0.limit.kind == .hard }).map(\.factor).min(), first > 4 * growth else {
+            return nil
+        }
+        let points: [BreakingPoint] = try study.breakingPoints(of: FaultKind.allCases)
+        return points.allSatisfy { $0.factor >= 0.9 * first } ? points : nil
     }
 
     /// The model and the workload, which comes from the named file, the model's own file, or a live cluster. A live

@@ -1,3 +1,4 @@
+import Alternatives
 import Assessment
 import Capacity
 import DiscreteEvent
@@ -47,6 +48,10 @@ struct CureText {
         cure.set = option.change.words(for: today.model)
         cure.workers = workers
         cure.changes = changes
+        for regression in option.regressions {
+            guard case .slower = regression.effect else { continue }
+            cure.slowerEvents = (cure.slowerEvents ?? []) + [regression.kind.rawValue]
+        }
         cure.headroomPercent = ((option.factor - 1) * 100).finite(decimals: 0)
         if option.isReadBack, option.model.model.zones.count > 1 { cure.holdsWithoutZone = zoneProblem == nil }
         if let cost = today.cost(after: option.change), let current = today.cost {
@@ -63,7 +68,7 @@ struct CureText {
         return resources.compactMap { resource in
             guard let size = change[resource] else { return nil }
             var row = ResourceSize(
-                resource: resource.rawValue, name: SizeRows.name(of: resource, isBare: today.model.site.isBare),
+                resource: resource.rawValue, name: resource.name(isBare: today.model.site.isBare),
                 unit: SizeRows.unit(of: resource), today: today.sizes[resource], needed: size, months: nil, date: nil,
                 reason: "")
             if resource == .replicaBuffer, size <= today.model.directives.replicaBufferHard {
@@ -105,13 +110,8 @@ struct CureText {
     }
 
     private var workersText: String {
-        let sizes = [
-            change[.workerMemory].map(KubernetesUnits.bytes),
-            change[.workerCores].map { "\(KubernetesUnits.cores($0)) cores" },
-            change[.workerDisk].map { "\(KubernetesUnits.bytes($0)) of disk" },
-        ].compactMap(\.self)
         let basis: String = today.model.site.isBare ? "" : " allocatable"
-        return Phrase.count(workers, worker) + (sizes.isEmpty ? "" : " of \(Phrase.list(sizes))\(basis)")
+        return Phrase.count(workers, worker) + (change.workerSizeText.map { " of \($0)\(basis)" } ?? "")
     }
 
     /// The steps, each in the imperative. Settings that only follow from another step are left out.
@@ -186,5 +186,17 @@ struct CureText {
             return "the masters and replicas are not spread over the zones (see rehearse check)"
         }
         return option.model.holdsWithoutAnyZone(amounts) ? nil : "the other \(worker)s could not carry the load"
+    }
+}
+
+extension Sizes {
+    /// "32Gi and 8 cores"; nil if they include no size of a worker.
+    var workerSizeText: String? {
+        let parts: [String] = [
+            self[.workerMemory].map(KubernetesUnits.bytes),
+            self[.workerCores].map { "\(KubernetesUnits.cores($0)) cores" },
+            self[.workerDisk].map { "\(KubernetesUnits.bytes($0)) of disk" },
+        ].compactMap(\.self)
+        return parts.isEmpty ? nil : Phrase.list(parts)
     }
 }

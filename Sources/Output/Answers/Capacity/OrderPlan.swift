@@ -13,7 +13,7 @@ import Sizing
 import SystemModel
 import Wording
 
-/// The plan of `capacity --patch` for an order with more shards or workers. It is that of `what-if --patch`, after a
+/// The plan of `capacity --patch` for an order with other shards or workers. It is that of `what-if --patch`, after a
 /// wait for the new hardware.
 struct OrderPlan {
     private let option: SizeOption
@@ -22,27 +22,26 @@ struct OrderPlan {
 
     /// Nil if the order keeps today's shards and workers, or is not for Kubernetes.
     init?(_ option: SizeOption, today: CapacityModel, _ options: StudyOptions) {
-        let sizes: Sizes = option.change.sizes
-        guard !today.site.isBare, option.isReadBack, sizes[.shards] != nil || sizes[.workers] != nil else { return nil }
+        guard !today.site.isBare, option.isReadBack, option.change.changesLayout else { return nil }
         self.option = option
         self.today = today
         self.options = options
     }
+
+    var hardware: OrderedHardware { OrderedHardware(for: option, today: today) }
 
     /// Writes the whole folder or nothing, and returns the lines that describe it.
     ///
     /// - Throws: `NoSafeWay` if one plan can't make the change.
     func write(to path: String) throws -> [String] {
         var change: SizeChange = option.change
-        guard !SizedResource.ofWorker.contains(where: { change.sizes[$0] != nil }) else {
-            throw NoSafeWay("it needs larger workers; replace them first, and then run this command again")
-        }
         try refuseHarm()
         // No size may fall before the slots have moved.
         let current: Sizes = today.sizes
-        change.sizes = change.sizes.filter { $0 == .replicaBuffer || ($0 != .workers && $1 > current[$0, default: 0]) }
+        change.sizes = change.sizes.filter { $0 == .replicaBuffer || $1 > current[$0, default: 0] }
+        for resource in [.workers] + SizedResource.ofWorker { change.sizes[resource] = nil }
         let loaded: LoadedModel = try options.input.read()
-        let hardware = OrderedHardware(for: option, today: today)
+        let hardware: OrderedHardware = hardware
         let folder: ChangeFolder
         do {
             let settings: [Setting] = try change.words(for: today).map { word in
@@ -59,11 +58,11 @@ struct OrderPlan {
         } catch let error as ModelError {
             throw NoSafeWay("the edited manifests contradict the other files: \(error.diagnostics[0])")
         }
-        return hardware.tasks.map { "First, \($0)." } + [folder.cost.summary, try folder.write(to: path)]
+        return hardware.tasks.map { "Before you apply it, \($0)." } + [folder.cost.summary, try folder.write(to: path)]
     }
 
     private func refuseHarm() throws {
-        if option.regressions.contains(where: { $0.effect == .stopsRecovering }) {
+        if option.isHarmful {
             throw NoSafeWay("the cluster would no longer recover from some event; fix that first")
         }
         // Today's pods get the larger buffer before their memory rises.
@@ -81,29 +80,54 @@ struct OrderedHardware {
     private(set) var tasks: [String] = []
     /// The steps before the manifests change.
     private(set) var steps: [RolloutStep] = []
+    /// All nodes afterwards.
     private var workers: [KubernetesNode] = []
     private var volumes: [PersistentVolume] = []
 
+    /// The step that waits for the hardware; nil if there is nothing to provide.
+    var wait: RolloutStep? { tasks.isEmpty ? nil : steps.first }
+
     fileprivate init(for option: SizeOption, today: CapacityModel) {
         guard let old = today.model.kubernetes, let new = option.model.model.kubernetes else { return }
-        workers = new.objects.nodes.filter { node in !old.objects.nodes.contains { $0.name == node.name } }
-        if !workers.isEmpty {
-            let zones: [String] = Dictionary(grouping: workers.compactMap(\.zone), by: \.self).sorted {
-                $0.key < $1.key
-            }.map { "\($1.count) in \($0)" }
-            let text: String =
-                "add \(Phrase.count(workers.count, "worker")) like today's"
-                + (zones.isEmpty ? "" : " (\(Phrase.list(zones)))")
-            tasks.append(text)
-            steps.append(.awaitWorkers(order: WorkerOrder(count: new.usableWorkers.count, text: text)))
-        }
+        workers = new.objects.nodes
+        var order: WorkerOrder = addWorkers(of: new, besides: old, sized: option.change.sizes)
         addVolumes(of: new, besides: old)
+        order.text = tasks.joined(separator: ", and ")
+        // `apply` checks the volumes of any plan that has this step.
+        if !tasks.isEmpty { steps.append(.awaitWorkers(order: order)) }
         // Today's servers serve the full resyncs of the rollout, so they need the larger buffer first.
         for (name, value) in SizeChange.directives(
             of: option.change.sizes.filter { $0.key == .replicaBuffer }, for: today)
         {
             steps += old.roster.names.map { .configure(server: $0, directive: name, value: value, needsResize: false) }
         }
+    }
+
+    private mutating func addWorkers(
+        of new: KubernetesDeployment, besides old: KubernetesDeployment, sized sizes: Sizes
+    )
+        -> WorkerOrder
+    {
+        func countByZone(_ nodes: [KubernetesNode]) -> [String: Int] {
+            Dictionary(grouping: nodes.compactMap(\.zone), by: \.self).mapValues(\.count)
+        }
+        let usable = Set<String>(new.usableWorkers)
+        let pool: [KubernetesNode] = workers.filter { usable.contains($0.name) }
+        let added: [KubernetesNode] = pool.filter { node in !old.objects.nodes.contains { $0.name == node.name } }
+        let size: String? = sizes.workerSizeText
+        if let size { tasks.append("replace today's workers, one at a time, with workers of \(size) allocatable") }
+        if !added.isEmpty {
+            let zones: [String] = countByZone(added).sorted { $0.key < $1.key }.map { "\($1) in \($0)" }
+            let kind: String = size == nil ? "like today's" : "of that size"
+            let place: String = zones.isEmpty ? "" : " (\(Phrase.list(zones)))"
+            tasks.append("add \(Phrase.count(added.count, "worker")) \(kind)\(place)")
+        }
+        guard !tasks.isEmpty else { return WorkerOrder(count: 1, text: "") }
+        var order = WorkerOrder(count: pool.count, text: "")
+        if countByZone(pool).count > 1 { order.zones = countByZone(pool) }
+        order.memoryBytes = Int(sizes[.workerMemory] ?? 0)
+        order.cpuMilli = Int(1000 * (sizes[.workerCores] ?? 0))
+        return order
     }
 
     private mutating func addVolumes(of new: KubernetesDeployment, besides old: KubernetesDeployment) {
@@ -126,14 +150,18 @@ struct OrderedHardware {
             "create \(Phrase.count(volumes.count, "empty PersistentVolume")) of "
             + "\(KubernetesUnits.bytes(Double(example.capacityBytes)))\(storageClass) for the new pods"
         tasks.append(text)
-        steps.append(.manual(text: text, details: []))
     }
 
     func added(to original: SystemModel) -> SystemModel {
         var model: SystemModel = original
         guard var deployment = model.kubernetes else { return model }
-        let known = Set<String>(deployment.objects.nodes.map(\.name))
-        deployment.objects.nodes += workers.filter { !known.contains($0.name) }
+        for worker in workers {
+            if let index = deployment.objects.nodes.firstIndex(where: { $0.name == worker.name }) {
+                deployment.objects.nodes[index].allocatable = worker.allocatable
+            } else {
+                deployment.objects.nodes.append(worker)
+            }
+        }
         deployment.objects.persistentVolumes += volumes
         model.deployment = .kubernetes(deployment)
         return model

@@ -114,8 +114,11 @@ struct OrderText {
 
     private func instruction(_ cure: CapacityCure, due: Double, date: CivilDate?) -> String {
         let days = Int(due * Self.secondsPerMonth / 86_400)
-        let span = due >= 2 ? Phrase.months((due * 10).rounded(.down) / 10) : Phrase.count(days, "day")
-        let deadline = days < 1 ? nil : date.map { "by \(due < 2 ? $0.spelled : $0.monthAndYear)" } ?? "within \(span)"
+        // No forecast knows the day, but a month would hide how near the date is.
+        var deadline: String? = days < 1 ? nil : "within \(Phrase.count(days, "day"))"
+        if days > 30 {
+            deadline = date.map { "by \($0.monthAndYear)" } ?? "within \(Phrase.months((due * 10).rounded(.down) / 10))"
+        }
         if preventsEviction {
             return "Nothing has to be bought. To keep all keys, \(cure.order) \(deadline ?? "now")."
         }
@@ -287,6 +290,4 @@ extension CivilDate {
 
     /// "March 2028"
     var monthAndYear: String { "\(Self.monthNames[numbers[1] - 1]) \(numbers[0])" }
-    /// "14 March 2028"
-    fileprivate var spelled: String { "\(numbers[2]) \(monthAndYear)" }
 }

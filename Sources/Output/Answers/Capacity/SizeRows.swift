@@ -1,3 +1,4 @@
+import Alternatives
 import Capacity
 import RedisCluster
 import Results
@@ -22,28 +23,11 @@ struct SizeRows {
         sizing.sizes.map { size in
             let months = size.limits.first?.months
             return ResourceSize(
-                resource: size.resource.rawValue, name: Self.name(of: size.resource, isBare: isBare),
+                resource: size.resource.rawValue, name: size.resource.name(isBare: isBare),
                 unit: Self.unit(of: size.resource),
                 today: size.today, needed: size.needed, months: months?.finite(decimals: 3),
                 date: months.flatMap { months in model.demand.asOf.map { "\($0.adding(months: months))" } },
                 reason: reason(for: size))
-        }
-    }
-
-    static func name(of resource: SizedResource, isBare: Bool) -> String {
-        let worker: String = isBare ? "host" : "worker"
-        return switch resource {
-        case .memoryRequest: "memory request"
-        case .memoryLimit: isBare ? "memory per server" : "memory limit"
-        case .maxMemory, .backlog, .maxClients, .shards: resource.rawValue
-        case .replicaBuffer: "replica buffer"
-        case .cpuRequest: isBare ? "CPU per server" : "CPU request"
-        case .cpuLimit: "CPU limit"
-        case .volume: isBare ? "disk per server" : "volume"
-        case .workers: "\(worker)s"
-        case .workerMemory: "memory per \(worker)"
-        case .workerCores: "CPU per \(worker)"
-        case .workerDisk: "disk per \(worker)"
         }
     }
 

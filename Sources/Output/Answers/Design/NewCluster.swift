@@ -303,7 +303,7 @@ extension DesignResult.Design {
         workerGiB = design.worker.gibibytes
         memoryRequest = ClusterDesign.quantity(sizes.memoryRequest)
         memoryLimit = ClusterDesign.quantity(sizes.memoryLimit)
-        maxmemory = ClusterDesign.quantity(sizes.maxMemory)
+        maxmemory = ClusterDesign.quantity(design.maxMemory)
         cpuRequest = design.cpu
         volume = design.volume
         hook = layout.replicas > 0

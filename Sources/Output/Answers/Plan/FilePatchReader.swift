@@ -17,6 +17,7 @@ import Rollouts
 import Runbook
 import SafeChanges
 import Scenarios
+import Sizing
 import SystemModel
 
 /// Lets the planner try fixes. It patches the input in memory, in the form that the user would edit (manifests, Helm

@@ -1,38 +1,33 @@
-import Capacity
-import ModelFile
-import PatchFolders
-import Planning
-import Results
+import Alternatives
+package import Capacity
+package import Planning
+package import Rollouts
 import Runbook
-import Sizing
-import SystemModel
+package import SystemModel
 import Wording
 
 /// The change that raises each resource that is too small to the size that `SizeTable` recommends. It lowers none.
-struct Resizing {
+package struct Resizing {
     private let model: CapacityModel
-    /// The resources to raise, with their current and needed sizes.
-    private var rows: [ResourceSize]
+    /// The new sizes of the resources to raise.
+    package private(set) var sizes: Sizes = [:]
     private let evensSlots: Bool
 
-    private static let mebibyte: Double = 1024 * 1024
-
     /// Nil if nothing has to change.
-    init?(_ sizing: SizeTable, of model: CapacityModel, evensSlots: Bool = false) {
+    package init?(_ sizing: SizeTable, of model: CapacityModel, evensSlots: Bool = false) {
         self.model = model
         self.evensSlots = evensSlots
         // A pod without a request is evicted first. An unset limit or maxmemory stays unset, because the workload is
         // only a forecast.
-        rows = SizeRows(sizing: sizing, model: model).rows.filter { row in
-            let isMissingRequest = row.today == nil && row.resource == SizedResource.memoryRequest.rawValue
-            return row.isShort || isMissingRequest
+        for size in sizing.sizes where size.isShort || (size.today == nil && size.resource == .memoryRequest) {
+            sizes[size.resource] = size.needed
         }
-        if rows.isEmpty, !evensSlots { return nil }
+        if sizes.isEmpty, !evensSlots { return nil }
     }
 
     /// The memory and buffer sizes that a full resync needs, as a step of a plan. Nil if today's sizes are large
     /// enough, or if more shards are needed.
-    init?(forResyncsOf cluster: SystemModel) {
+    package init?(forResyncsOf cluster: SystemModel) {
         guard let workloadModel = WorkloadModel(cluster) else { return nil }
         let workload = workloadModel.workload
         guard let baseDemand = workload.isSizeKnown ? workload.demand : workloadModel.fullest else { return nil }
@@ -45,71 +40,64 @@ struct Resizing {
         guard isShort || model.limits(baseDemand, .server).worstViolation?.isFatal == true else { return nil }
         let largest = max(SizeBounds.serverMemory, model.site.memoryLimit ?? 0, model.site.memoryRequest ?? 0)
         guard model.uses(demand).allSatisfy({ $0.thread <= 1 && $0.largest.resident <= largest }) else { return nil }
-        self.init(SizeTable(model, limits: [], months: 0), of: model)
-        var resources: [SizedResource] = []
+        let table = SizeTable(model, limits: [], months: 0)
+        self.init(table, of: model)
+        var resources: [SizedResource] = [.replicaBuffer]
         // A dataset that is assumed to fill a limit would grow with it.
         if !workloadModel.isSizedByMemoryLimit { resources += [.memoryRequest, .memoryLimit] }
         if workload.isSizeKnown { resources += [.maxMemory, .backlog] }
-        resources.append(.replicaBuffer)
-        rows = resources.compactMap(row).filter(\.isShort)
-        if rows.isEmpty { return nil }
+        sizes = sizes.filter { resources.contains($0.key) && table[$0.key]?.isShort == true }
+        if sizes.isEmpty { return nil }
     }
 
-    private func row(_ resource: SizedResource) -> ResourceSize? { rows.first { $0.resource == resource.rawValue } }
+    private func text(_ resource: SizedResource) -> String? { sizes[resource].map(resource.text) }
 
-    private func text(_ resource: SizedResource) -> String? {
-        row(resource).map { KubernetesUnits.text($0.needed, $0.unit) }
+    /// The names and new sizes of those resources that change; nil if none does.
+    private func list(_ resources: [SizedResource]) -> String? {
+        let phrases: [String] = resources.compactMap { resource in
+            text(resource).map { "\(resource.name(isBare: model.site.isBare)) \($0)" }
+        }
+        return phrases.isEmpty ? nil : Phrase.list(phrases)
     }
 
-    private static func phrase(_ row: ResourceSize) -> String {
-        "\(row.name) \(KubernetesUnits.text(row.needed, row.unit))"
-    }
+    private var newWorkers: String? { list([.workers] + SizedResource.ofWorker) }
 
-    var title: String {
-        let sizes = Phrase.list(rows.map(Self.phrase))
-        guard evensSlots else { return "Increase sizes: \(sizes)" }
-        return rows.isEmpty ? "Rebalance the slots" : "Rebalance the slots, and increase sizes: \(sizes)"
+    package var title: String {
+        guard let all = list(SizedResource.allCases) else { return "Rebalance the slots" }
+        return evensSlots ? "Rebalance the slots, and increase sizes: \(all)" : "Increase sizes: \(all)"
     }
 
     /// The file edits, and steps that first resize and then reconfigure the running servers. Those servers need the
     /// new sizes too, because they serve the full resyncs during the rollout.
-    var proposal: Proposal {
+    package var proposal: Proposal {
         proposal(
             volumeStep: text(.volume).map { "enlarge each server's volume to \($0); --patch writes a plan for that" })
     }
 
     /// The parts of the order that no patch contains; nil if there are none.
-    private var manualParts: String? {
-        let hasWorkers: Bool = ([SizedResource.workers] + SizedResource.ofWorker).contains { row($0) != nil }
+    package var manualParts: String? {
         let parts: [String] = [
-            hasWorkers ? "the new \(model.site.isBare ? "hosts" : "workers")" : nil,
+            newWorkers != nil ? "the new \(model.site.isBare ? "hosts" : "workers")" : nil,
             text(.shards).map { "the change to \($0) shards" }, evensSlots ? "the rebalance of the slots" : nil,
         ].compactMap(\.self)
         guard !parts.isEmpty else { return nil }
         return "The patch does not contain \(Phrase.list(parts, "or")). That work is left to you, and is in neither "
-            + "the time of the rollout nor the preview."
+            + "the time of the rollout nor the preview." + (nextPlan.map { " \($0)." } ?? "")
     }
 
-    /// The proposal with the larger volumes if that is possible, and what the plan leaves to the user.
-    func proposal(for loaded: LoadedModel) -> (proposal: Proposal, omission: String?) {
-        guard let needed = row(.volume)?.needed, let size = text(.volume) else { return (proposal, manualParts) }
-        let bytes = Int((needed / Self.mebibyte).rounded(.up)) << 20  // Rounded up to whole MiB.
-        let volumes = LargerVolumes(of: loaded, bytes: bytes)
-        if let obstacle = volumes.obstacle {
-            return (
-                proposal(volumeStep: "enlarge each server's volume to \(size)"),
-                "The plan can't enlarge the volumes: \(obstacle)." + (manualParts.map { " \($0)" } ?? "")
-            )
-        }
-        var proposalWithVolumes = proposal(volumeStep: nil)
-        proposalWithVolumes.filesAfterSteps = volumes.files
-        proposalWithVolumes.volumeBytes = bytes
-        return (proposalWithVolumes, manualParts)
+    /// A plan can't be resumed once the number of pods has changed, so new shards come after it.
+    private var nextPlan: String? {
+        guard !model.site.isBare, let shards = text(.shards) else { return nil }
+        return "After this plan, save a new dump, and run rehearse what-if with shards=\(shards) and --patch"
     }
 
-    private func proposal(volumeStep: String?) -> Proposal {
+    /// - Parameters:
+    ///   - volumeStep: the manual step that enlarges the volumes, if there is one.
+    ///   - wait: the step that checks the new workers. Without it, the user confirms them.
+    package func proposal(volumeStep: String?, wait: RolloutStep? = nil) -> Proposal {
         let shell = ServerShell(model.model)
         let cli = RedisCLI(model.model)
+        let directives = SizeChange.directives(of: sizes, for: model)
         let resizes = resizingInPlace(shell)
         let settings = (0..<model.model.shape.nodes).flatMap { server in
             directives.map { shell.configure(server, $0.name, $0.value, afterResize: !resizes.isEmpty) }
@@ -118,7 +106,7 @@ struct Resizing {
             containerEdits + directives.map { .directive(name: cli.name(ofDirective: $0.name), value: $0.value) }
         var proposal = Proposal(
             kind: .moreMemory, title: title, files: FileChange(edits),
-            steps: manualSteps(volume: volumeStep) + resizes + settings)
+            steps: manualSteps(volume: volumeStep, wait: wait) + resizes + settings)
         proposal.settings = directives.map { "\(cli.name(ofDirective: $0.name))=\($0.value)" }
         return proposal
     }
@@ -127,7 +115,9 @@ struct Resizing {
     private func resizingInPlace(_ shell: ServerShell) -> [Step] {
         guard !model.site.isBare, let limit = text(.memoryLimit), let today = model.site.memoryLimit else { return [] }
         var request = limit
-        if let current = model.site.memoryRequest, current < today { request = KubernetesUnits.bytes(current) }
+        if let current = model.site.memoryRequest, current < today {
+            request = SizedResource.memoryRequest.text(current)
+        }
         return (0..<model.model.shape.nodes).map { shell.resize($0, request: request, limit: limit) }
     }
 
@@ -145,24 +135,22 @@ struct Resizing {
         return resources.isEmpty ? [] : [.container([.init("resources", .map(resources))])]
     }
 
-    private var directives: [(name: String, value: String)] {
-        let sizes = SizedResource.allCases.compactMap { resource in row(resource).map { (resource, $0.needed) } }
-        return SizeChange.directives(of: Sizes(uniqueKeysWithValues: sizes), for: model)
-    }
-
     /// Hardware and shards can't be added by a patch.
-    private func manualSteps(volume: String?) -> [Step] {
-        let workers = [SizedResource.workers, .workerMemory, .workerCores, .workerDisk].compactMap(row)
+    private func manualSteps(volume: String?, wait: RolloutStep?) -> [Step] {
         var steps: [Step] = []
-        if !workers.isEmpty {
-            steps.append(.manual("provision for the servers: \(Phrase.list(workers.map(Self.phrase)))"))
+        if let newWorkers {
+            var step = Step.manual("provision for the servers: \(newWorkers)")
+            if let wait { step.planned = [wait] }
+            steps.append(step)
         }
         if let volume { steps.append(.manual(volume)) }
         if evensSlots {
             steps.append(
                 .manual("rebalance the slots (redis-cli --cluster rebalance); the other sizes assume even slots"))
         }
-        if let shards = text(.shards) {
+        if let nextPlan {
+            steps.append(.note(nextPlan))
+        } else if let shards = text(.shards) {
             let resharding = "add servers and move slots until there are \(shards) shards"
             steps.append(.manual("\(resharding); the other sizes assume this count, and new servers need them too"))
         }
