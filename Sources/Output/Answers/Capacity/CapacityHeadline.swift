@@ -130,7 +130,12 @@ struct CapacityHeadline {
                 ? " Today's peak exceeds no known limit." : ""
             return "UNKNOWN whether it fits: \(missing).\(today)" + (history == nil ? "" : firstLimitText)
         }
-        if let reason = doubts.reason { return "UNKNOWN whether it fits \(period): \(reason)." }
+        if let reason = doubts.reason {
+            // A known limit fails the gate even so.
+            let risk: String = reachedLimits.first.map { " A known risk: \(sentence($0))" } ?? ""
+            let input: String = unknownResources.isEmpty ? "" : " Also, \(missingInputText)."
+            return "UNKNOWN whether it fits \(period): \(reason).\(input)\(risk)"
+        }
         if !unknownResources.isEmpty { return "UNKNOWN whether it fits: \(missingInputText)." + firstLimitText }
         if let first = reachedLimits.first {
             let when = months > 0 ? " within \(monthsText)" : ""
