@@ -65,7 +65,9 @@ struct AssumptionTests {
         let busy: TroubledCluster = try cluster(
             rates: Array(repeating: 5000, count: replies), perCall: ["total_net_output_bytes": 50_000])
         let model: CapacityModel = try busy.capacity()
-        #expect(abs(model.demand.hardware.carriedTraffic / 250e6 - 1) < 0.02 && plan(model).isEnough == nil)
+        #expect(abs(model.demand.hardware.carriedTraffic / 250e6 - 1) < 0.02)
+        #expect(!UndecidedLimits(plan(model), months: 0).names.contains(.network))
+        #expect(try UndecidedLimits(plan(busy.capacity("demand.peak=1.2x")), months: 0).names.contains(.network))
         #expect(try busy.violation() == nil && busy.violation("demand.hardware.workerBandwidth=1Gbit/s") != nil)
     }
 
@@ -96,6 +98,7 @@ struct AssumptionTests {
     func stalls(count: Int) throws {
         let replies = try TroubledCluster(readings: ["aof_delayed_fsync": "7"], ["aof_delayed_fsync": "\(count)"])
         #expect(try replies.violation("appendonly=yes")?.name == (count > 7 ? .storageStalls : nil))
+        #expect(try replies.violation("appendonly=yes", "environment.disk.sync=1ms")?.name != .storageStalls)
     }
 
     @Test func tlsCostsTimeAndIOThreadsLeaveTheLimitOpen() throws {

@@ -152,6 +152,15 @@ struct HistoryForecastTests {
         #expect(try !answer(files, option).verdict.contains("2024-10-2"))
     }
 
+    @Test func onlyTheSeriesThatPeakedIsSized() throws {
+        let files = try cluster { _, day in
+            [.keys: .init(peak: 1000), .reads: .init(peak: day == 20 ? 1e5 : 1000), .writes: .init(peak: 100)]
+        }
+        let outlook = try #require(CapacityPlan(capacity(files), seed: 1, runCount: 1, isBrief: true).history)
+        let date = CivilDate(days: 20_020)
+        #expect(outlook.peaks(during: date...date).map(\.key) == ["reads"])
+    }
+
     @Test func aSmallerClusterMustHoldEveryRecordedPeak() throws {
         let files = try cluster { shard, day in Self.figures(day == 9 && shard == 1 ? 180 : 40, requests: 100) }
         func memory(_ model: CapacityModel) throws -> Double {

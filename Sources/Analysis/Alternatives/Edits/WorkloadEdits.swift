@@ -62,10 +62,11 @@ extension InputDraft {
         forgetMeasuredFsyncTime()
     }
 
-    /// The time was measured on today's storage, so it does not hold for another.
+    /// The time and any stalls were measured on today's storage, so they do not hold for another.
     mutating func forgetMeasuredFsyncTime() {
         let option = "demand.server.fsyncTime=0s"
-        if demand.server.fsyncTime > 0, !overrides.contains(option) { overrides.append(option) }
+        let isMeasured: Bool = demand.server.fsyncTime > 0 || demand.observed.servers.contains(where: \.delaysFsyncs)
+        if isMeasured, !overrides.contains(option) { overrides.append(option) }
     }
 
     mutating func setNetworkLatency(_ nanoseconds: Double) {

@@ -71,11 +71,12 @@ package struct UndecidedLimits: Sendable {
         return !throughput.isReached && needed > sameLoad * (model.measuredFactor ?? 0)
     }
 
-    /// The limits of assumed links that are exceeded, or whose default is refuted; the fullest first.
+    /// The limits of assumed links that are exceeded, or need more than a refuted one has carried; the fullest first.
     private static func doubtedLinks(of model: CapacityModel, at amounts: Demand) -> [LimitUse] {
         model.limits(amounts).filter { limit in
             guard let link = model.assumedLink(behind: limit.name) else { return false }
-            return limit.isViolated || (link == .workerLink && model.demand.hardware.carriedTraffic > 0)
+            let carried: Double = link == .workerLink ? model.demand.hardware.carriedTraffic : 0
+            return limit.isViolated || (carried > 0 && limit.use > sameLoad * carried)
         }.sorted { $0.ratio > $1.ratio }
     }
 }

@@ -149,6 +149,20 @@ package struct HistoryOutlook: Sendable {
         }
     }
 
+    /// The amounts that had a single peak on these days. Each has the peak as a multiple of the expected one, and the
+    /// amount at the normal load that reaches it.
+    package func peaks(during dates: ClosedRange<CivilDate>) -> [(key: String, factor: Double, amount: Double)] {
+        sources.compactMap { source in
+            let peaks: [Double] = source.forecast.readings.compactMap { reading in
+                guard case .peak(let own) = reading.basis, own.overlaps(dates) else { return nil }
+                return reading.amount.value
+            }
+            guard let peak = peaks.max() else { return nil }
+            let dailyFactor: Double = ["reads", "writes"].contains(source.key) ? demand.peak.factor : 1
+            return (source.key, peak / max(1, source.forecast.peak), amount(peak, of: source.metric) / dailyFactor)
+        }
+    }
+
     /// The workload that a smaller cluster must hold: the high end of the range, and every recorded peak.
     package func amountsForShrinking(within months: Double) -> Demand {
         var most: Demand = demand.largest(within: months)

@@ -40,12 +40,13 @@ extension LoadedModel {
             setWrites(perMaster: SystemModel.defaultLoad, from: Environment.Provenance.defaultSource)
         }
         if demand.peak.factor > 1 { derived.insert(.load) }
-        // A measured fsync time holds only for the storage that it was measured on.
         let changesStorage = model.environment.provenance.contains { setting in
             ValueOrigin(setting.source) == .option
                 && (setting.path.hasPrefix("nfs.") || setting.path.hasPrefix("disk."))
         }
-        if changesStorage, demand.origin(of: "server.fsyncTime") != .option { demand.server.fsyncTime = 0 }
+        // Words such as `storage=local` arrive here as an fsync time of 0.
+        let dropsFsyncTime: Bool = demand.origin(of: "server.fsyncTime") == .option && demand.server.fsyncTime == 0
+        if changesStorage || dropsFsyncTime { demand.forgetMeasuredStorage() }
         let isSizeKnown = demand.source(of: "keys") != nil
         if isSizeKnown {
             let notStated = [SettingsReader.builtIn, Environment.Provenance.defaultSource, Self.workloadDatasetSource]
@@ -149,5 +150,13 @@ extension LoadedModel {
             insteadOf: SettingsReader.noDataset)
         loaded.guessed = ModelInterpretation.guesses(of: loaded.model)
         return loaded
+    }
+}
+
+extension Demand {
+    /// The time and the stalls of fsyncs hold only for the storage that they were measured on.
+    package mutating func forgetMeasuredStorage() {
+        if origin(of: "server.fsyncTime") != .option { server.fsyncTime = 0 }
+        for index in observed.servers.indices { observed.servers[index].delaysFsyncs = false }
     }
 }

@@ -34,6 +34,8 @@ package struct OverrideWarnings {
         case .workers: return model.kubernetes == nil ? "the input has no Kubernetes objects" : nil
         case .directive(let name):
             if SizingDirectiveReader.follows(name) { return nil }
+            // I/O threads can leave the thread's limit undecided.
+            if name == "io-threads", hasWorkload { return nil }
             if name == "timeout" { return "without a unit it is the timeout of idle clients, and not the node timeout" }
             guard RedisDirectives.find(name, model.engine) != nil else {
                 return "\(name) is a directive that Rehearse doesn't simulate"

@@ -26,6 +26,8 @@ struct CapacityHeadline {
         doubts = DoubtText(plan: plan, undecided: UndecidedLimits(plan, months: months), months: months)
     }
 
+    var undecidedLimits: Set<LimitUse.Name> { doubts.undecided.names.union(unordered?.undecided.names ?? []) }
+
     private var demand: Demand { plan.model.demand }
     private var reachedLimits: [LimitForecast] {
         plan.limits.byDate.filter { $0.isReached(within: months) && !doubts.undecided.names.contains($0.limit.name) }

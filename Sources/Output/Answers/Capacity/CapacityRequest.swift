@@ -121,6 +121,15 @@ package struct CapacityRequest {
         _ = try loaded.sizingDirectives()
         guard let model = CapacityModel(loaded.model), loaded.model.workload?.isSizeKnown == true || model.showsLoad
         else {
+            if let demand = loaded.demand, demand.history != nil, !demand.ignoredDays.isEmpty,
+                HistoryForecast(demand) == nil
+            {
+                throw ModelError([
+                    Diagnostic(
+                        at: loaded.demandLocation, "no workload",
+                        "demand.ignoreDays leaves out every day of the history", instead: "leave out fewer days")
+                ])
+            }
             throw ModelError([
                 Diagnostic(
                     at: loaded.demandLocation, "no workload", "the number of keys, reads and writes is not set",
@@ -188,9 +197,7 @@ package struct CapacityRequest {
         }
         var measured = try measure(loaded.demand ?? DemandReader.read(overrides: []))
         let changesStorage = input.overrides.contains { $0.hasPrefix("storage=") }
-        if changesStorage, measured.demand.origin(of: "server.fsyncTime") != .option {
-            measured.demand.server.fsyncTime = 0
-        }
+        if changesStorage { measured.demand.forgetMeasuredStorage() }
         // The measurement shows better which part of a history's memory is not keys.
         measured.demand.historyUse?.fixedMemory = 0
         let live = try read(measured: measured)

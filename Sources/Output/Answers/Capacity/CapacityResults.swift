@@ -28,6 +28,10 @@ extension CapacityReport {
             coreLimit: lowCoreLimit,
             later: months > 0 ? sizing.map(future) : nil,
             provenance: envelope.provenance)
+        let undecided: Set<LimitUse.Name> = headline.undecidedLimits
+        for index in plan.limits.indices where undecided.contains(plan.limits[index].limit.name) {
+            result.limits[index].markUndecided()
+        }
         if let history = HistoryText(plan) {
             result.history = history.summary(months: months)
             for (index, limit) in plan.limits.enumerated() { result.limits[index].range = history.dates(of: limit) }

@@ -16,11 +16,13 @@ extension HistoryText {
     /// The next step in place of an order; nil unless some reading reaches a limit within these months.
     func nextStep(within months: Double) -> String? {
         guard let doubt = outlook.doubt, doubt.months <= months else { return nil }
-        if case .peak = doubt.reading.basis {
-            let word: String = doubt.key == "keys" ? "data" : "traffic"
-            let factor: Double = doubt.reading.amount.value / (forecast[doubt.metric]?.peak ?? 1)
-            return
-                "An order is needed if that peak recurs. To size it, add --set \(word)=\(Digits.shortest(factor, 2))x."
+        if case .peak(let dates) = doubt.reading.basis {
+            let options: [String] = outlook.peaks(during: dates).map { key, factor, amount in
+                key == "keys"
+                    ? "--set data=\(Digits.shortest(factor, 2))x"
+                    : "--set demand.\(key)=\(Digits.fixed(amount.rounded(.up), 0))"
+            }
+            return "An order is needed if that peak recurs. To size it, add \(options.joined(separator: " "))."
         }
         return "An order may be needed, for a limit \(time(doubt)). To size it, add \(growthSetting(doubt))."
     }

@@ -64,3 +64,12 @@ extension CapacityLimit {
     /// Texts give no date for a limit that is more months away.
     package static var datedMonths: Double { 60 }
 }
+
+extension CapacityLimit {
+    private static let undecidedNote: String = " (this limit is undecided)"
+
+    /// Whether an assumption decides if the workload reaches the limit.
+    package var isUndecided: Bool { consequence.hasSuffix(Self.undecidedNote) }
+
+    package mutating func markUndecided() { consequence += Self.undecidedNote }
+}
