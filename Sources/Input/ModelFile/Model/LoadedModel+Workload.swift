@@ -46,7 +46,9 @@ extension LoadedModel {
         }
         // Words such as `storage=local` arrive here as an fsync time of 0.
         let dropsFsyncTime: Bool = demand.origin(of: "server.fsyncTime") == .option && demand.server.fsyncTime == 0
-        if changesStorage || dropsFsyncTime { demand.forgetMeasuredStorage() }
+        if dropsFsyncTime { demand.forgetMeasuredStorage() }
+        // Another setting of the same storage does not show that its stalls are gone.
+        if changesStorage, demand.origin(of: "server.fsyncTime") != .option { demand.server.fsyncTime = 0 }
         let isSizeKnown = demand.source(of: "keys") != nil
         if isSizeKnown {
             let notStated = [SettingsReader.builtIn, Environment.Provenance.defaultSource, Self.workloadDatasetSource]

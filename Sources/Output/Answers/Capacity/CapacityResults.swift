@@ -30,7 +30,7 @@ extension CapacityReport {
             provenance: envelope.provenance)
         let undecided: Set<LimitUse.Name> = headline.undecidedLimits
         for index in plan.limits.indices where undecided.contains(plan.limits[index].limit.name) {
-            result.limits[index].markUndecided()
+            result.limits[index].undecided = true
         }
         if let history = HistoryText(plan) {
             result.history = history.summary(months: months)

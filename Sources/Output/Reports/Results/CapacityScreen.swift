@@ -87,7 +87,7 @@ struct CapacityScreen {
         let texts: [String] = result.distinctLimits.filter { $0.kind != .eviction }.prefix(4).map { limit in
             let estimate: String =
                 limit.months.map(calendar.when) ?? "at \(Phrase.factor(limit.factor ?? 1))x this workload"
-            let when: String = limit.isUndecided ? "is undecided" : estimate
+            let when: String = limit.undecided == true ? "is undecided" : estimate
             return "\(limit.subject.replacing(/\s\((?!if )[a-zA-Z0-9 ]+\)$|,.*/, with: "")) \(when)"
         }
         return texts.isEmpty ? nil : "Next limits of today's cluster: \(texts.joined(separator: "; "))."

@@ -16,6 +16,8 @@ package struct CapacityLimit: Codable, Sendable {
     package var subject: String
     /// The effect of exceeding the limit.
     package var consequence: String
+    /// True if an assumption decides whether the workload reaches the limit.
+    @OmittedIfNil package var undecided: Bool?
     /// `hard`; `agreed` if nothing enforces the limit; or `eviction` if a cache evicts keys there.
     package var kind: Kind
     /// The unit of `use` and `capacity`. A `share` is a fraction.
@@ -63,13 +65,4 @@ package struct CapacityLimit: Codable, Sendable {
 extension CapacityLimit {
     /// Texts give no date for a limit that is more months away.
     package static var datedMonths: Double { 60 }
-}
-
-extension CapacityLimit {
-    private static let undecidedNote: String = " (this limit is undecided)"
-
-    /// Whether an assumption decides if the workload reaches the limit.
-    package var isUndecided: Bool { consequence.hasSuffix(Self.undecidedNote) }
-
-    package mutating func markUndecided() { consequence += Self.undecidedNote }
 }
