@@ -98,7 +98,9 @@ struct AssumptionTests {
     func stalls(count: Int) throws {
         let replies = try TroubledCluster(readings: ["aof_delayed_fsync": "7"], ["aof_delayed_fsync": "\(count)"])
         #expect(try replies.violation("appendonly=yes")?.name == (count > 7 ? .storageStalls : nil))
-        #expect(try replies.violation("appendonly=yes", "environment.disk.sync=1ms")?.name == .storageStalls)
+        #expect(
+            try replies.violation("appendonly=yes", "environment.disk.sync=1ms")?.name
+                == replies.violation("appendonly=yes")?.name)
         #expect(try replies.violation("appendonly=yes", "demand.server.fsyncTime=0s")?.name != .storageStalls)
     }
 

@@ -42,7 +42,7 @@ struct WorkBudgetTests {
             "a plan for a cache of 12 pods",
             "diff \(cache)/old.yaml \(cache)/new.yaml --on \(cache)/cluster.yaml --on \(cache)/nodes.txt "
                 + "--patch FOLDER",
-            runs: 1217, events: 8_140_000),
+            runs: 1217, events: 6_500_000),
         Budget("60 pods", "Tests/FixedModels/sixty-pods", runs: 297, events: 18_150_000),
         Budget(
             "60 pods with cloud disks", "Tests/FixedModels/sixty-pods Tests/FixedModels/cloud-disks/storage-class.yaml",

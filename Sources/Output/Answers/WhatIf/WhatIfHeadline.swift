@@ -145,8 +145,11 @@ struct WhatIfHeadline {
                         + figure.estimateClause)
             }
         }
-        if direction == .worse, let finding = cluster.newFindings?.first(where: { $0.severity != .note }) {
-            clauses.append("there is a new risk" + (finding.headline.map { " (\($0))" } ?? ""))
+        let findings = (cluster.newFindings ?? []).filter { $0.severity != .note }
+        if direction == .worse, clauses.isEmpty, let risk = findings.first?.headline {
+            clauses.append("there is a new risk (\(risk))")
+        } else if direction == .worse, !findings.isEmpty {
+            clauses.append("it causes \(Phrase.count(findings.count, "new finding"))")
         }
         return Array(clauses.prefix(2))
     }
