@@ -54,7 +54,7 @@ struct ReplayLogsTests {
             sed "s/01 Jan 2027/0$day Jan 2026/; s/epoch 7/epoch 1$day/" $log; done >new; mv new $log; done
             """
         let output: String = try replay(after: fiveDays, options: "--set cluster-node-timeout=5000")
-        #expect(output.contains("only 4 of") && output.hasSuffix("status 3"), "\(output)")
+        #expect(output.contains("Only 4 of") && output.hasSuffix("status 3"), "\(output)")
     }
 
     @Test func otherTextIsRefused() throws {

@@ -111,7 +111,7 @@ package struct KubernetesObjects: @unchecked Sendable {
     }
 
     /// A List in which to look for the servers. It may have passwords, so it must not be saved.
-    package func dump(ofSelectedOnly: Bool) -> String {
+    package func listText(ofSelectedOnly: Bool) -> String {
         if ofSelectedOnly, let text = text(members: [], password: nil) { return text }
         let list: JSONObject = ["apiVersion": "v1", "kind": "List", "items": items]
         return (try? UntypedJSON(list).text()) ?? ""

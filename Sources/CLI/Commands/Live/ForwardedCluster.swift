@@ -69,7 +69,7 @@ struct ForwardedCluster: Sendable {
     {
         let path: String = "kubectl get"
         var input = ModelInput([path], overrides: overrides.filter { $0.hasPrefix("environment.redis.") })
-        let file = SourceFile(path: path, text: objects.dump(ofSelectedOnly: isSelected))
+        let file = SourceFile(path: path, text: objects.listText(ofSelectedOnly: isSelected))
         input.files.generated[path] = GeneratedText(file, title: path, editedFile: path)
         do {
             let model: SystemModel = try ModelReader.read(input).model

@@ -1,5 +1,5 @@
-import ClusterModel
 import Assessment
+import ClusterModel
 import ModelFile
 import RedisCluster
 import Requests
