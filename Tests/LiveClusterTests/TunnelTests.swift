@@ -1,10 +1,11 @@
 import Foundation
 import RedisClient
+import TestTraits
 import Testing
 
 @testable import LiveCluster
 
-@Suite("Failures of a port forward")
+@Suite("Failures of a port forward", .realTime)
 struct TunnelTests {
     private func time(_ milliseconds: Int64) -> Instant { Instant(nanoseconds: milliseconds * 1_000_000) }
 

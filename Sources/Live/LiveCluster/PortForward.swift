@@ -50,10 +50,12 @@ final class PortForward: Sendable {
     /// Waits until kubectl listens.
     func entrance() async throws(RedisError) -> ServerAddress {
         let deadline: ContinuousClock.Instant = .now + Self.patience
-        while !hasEnded, ContinuousClock.now < deadline {
+        while !hasEnded {
             if let match = output.firstMatch(of: /Forwarding from 127\.0\.0\.1:(\d+) ->/), let port = Int(match.1) {
                 return ServerAddress(host: "127.0.0.1", port: port)
             }
+            // The output is read first, because this task may itself have been delayed past the deadline.
+            if ContinuousClock.now >= deadline { break }
             guard (try? await Task.sleep(for: .milliseconds(10))) != nil else { throw .closed }
         }
         stop()
