@@ -36,7 +36,7 @@ struct AdviseTests {
         let text = try advise(
             "models/two-hosts", "--set", "environment.redisConf.min-replicas-to-write=1", "--replications", "10")
         #expect(text.contains("If any host dies, all writes stop"))
-        #expect(text.contains("writes are refused: a master has fewer replicas than min-replicas-to-write requires"))
+        #expect(text.contains("refuses writes with too few replicas (min-replicas-to-write is 1)"))
         #expect(text.contains("min-replicas-to-write 0 instead of 1"))
     }
 
