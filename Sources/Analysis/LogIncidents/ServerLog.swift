@@ -9,7 +9,7 @@ package struct ServerLog {
     package var entries: [LogEntry]
     /// The period that each piece of the log covers.
     package var periods: [ClosedRange<Int>]
-    /// It has the lines of several servers that can't be told apart.
+    /// The log mixes the lines of several servers, without naming the server of each.
     var isMixed: Bool = false
 
     package var lastTime: Int { periods.map(\.upperBound).max() ?? 0 }

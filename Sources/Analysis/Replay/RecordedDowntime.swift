@@ -14,7 +14,7 @@ package struct RecordedDowntime: Sendable {
     package private(set) var margin: Int64 = 0
     /// False if some shard still accepts no writes at the end.
     package private(set) var isOver = true
-    /// False if the recorder never reached some master, or lost it for good. The true total may then be any longer.
+    /// False if the recorder never reached some master, or never reconnected. The total is then a lower bound.
     package private(set) var isComplete = true
 
     /// - Parameter period: the part of the recording to measure, µs after its start.

@@ -63,7 +63,7 @@ extension CapacityModel {
         return assumptions
     }
 
-    /// Those whose ends count for the ranges. A typed workload is judged as it is typed.
+    /// The assumptions that widen the ranges. A typed workload is judged by its stated values.
     var openAssumptions: [LoadAssumption] { threadAssumptions.filter { demand.isMeasured || $0 == .ioThreads } }
 
     private var fsyncAssumption: LoadAssumption? {

@@ -45,7 +45,7 @@ struct ThreadMeasurement {
         counting = watched + busy.map(\.sinceStart).filter(\.hasCommandRates).map { Master($0) }
         let sinceStart = others.compactMap(\.costs?.sample).filter { $0.hasCommandRates && $0.threadSeconds != nil }
         let busiest: ServerSample? = samples.max { ShardTraffic($0).requests < ShardTraffic($1).requests }
-        // The past costs of quiet masters don't stand for one that has suddenly become busy.
+        // The past costs of quiet masters don't apply to one that has suddenly become busy.
         masters = watched.isEmpty && busiest?.costs != nil ? sinceStart.map { Master($0) } : watched
         currentRate = busiest.map { ShardTraffic($0).requests } ?? 0
         self.usesTLS = usesTLS
