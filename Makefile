@@ -65,11 +65,11 @@ package-test: package
 ## REHEARSE=PATH tests that program instead of building one, and CASES="hook meet" runs only these cases.
 ## A case that has passed with the same program and test files is skipped, unless AGAIN=1.
 kubernetes-test: $(if $(filter file,$(origin REHEARSE)),build)
-	REHEARSE="$(REHEARSE)" Tests/Kubernetes/run.sh
+	REHEARSE="$(REHEARSE)" Tests/System/Kubernetes/run.sh
 
 ## Tests `apply` with a real API server, kubectl and Helm on loopback. Needs micromamba. CASES selects cases.
 api-test: build test-dependencies
-	Tests/Kubernetes/api/run.sh $(REHEARSE) $(CASES)
+	Tests/System/Kubernetes/api/run.sh $(REHEARSE) $(CASES)
 
 # Package.swift makes the modules testable already. SwiftPM would compile them all again to do so.
 test_options_release := -c release --disable-testable-imports
@@ -200,7 +200,7 @@ capacity-checks: dependencies
 sizing-test: $(if $(filter file,$(origin REHEARSE)),build) package-dependencies
 	@command -v redis-server >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=redis-server
 	@command -v tc >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=iproute2
-	python3 -B Tests/Sizing/run.py "$(REHEARSE)" redis-server $(filter-out .build/servers/redis-server=6.%,$(SERVERS)) \
+	python3 -B Tests/System/Sizing/run.py "$(REHEARSE)" redis-server $(filter-out .build/servers/redis-server=6.%,$(SERVERS)) \
 		$(if $(WORKLOADS),--workloads $(WORKLOADS))
 
 ## Saves the forecasts of 12 network faults, tries each 8 times on SERVERS or else redis-server, and compares them.
@@ -210,15 +210,15 @@ network-test: $(if $(filter file,$(origin REHEARSE)),build) package-dependencies
 	@for need in redis-server:redis-server ip:iproute2 nft:nftables; do \
 		command -v $${need%:*} >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=$${need#*:} || exit 1; \
 	done
-	nice -n -10 python3 -B Tests/Network/trials.py "$(REHEARSE)" .build/network $(or $(SERVERS),redis-server)
-	python3 -B Tests/Network/check.py .build/network --rehearse "$(REHEARSE)"
+	nice -n -10 python3 -B Tests/System/Network/trials.py "$(REHEARSE)" .build/network $(or $(SERVERS),redis-server)
+	python3 -B Tests/System/Network/check.py .build/network --rehearse "$(REHEARSE)"
 
 ## Causes 13 incidents on each of SERVERS or else redis-server, and checks what `replay` makes of their logs. Needs root,
 ## ip and nft, and takes two minutes per server. Logs are kept in .build/logs. REHEARSE=PATH tests that program.
 .PHONY: logs-test
 logs-test: $(if $(filter file,$(origin REHEARSE)),build) package-dependencies
-	nice -n -10 python3 -B Tests/Logs/incidents.py .build/logs 1 $(or $(SERVERS),$$(command -v redis-server))
-	python3 -B Tests/Logs/check.py "$(REHEARSE)" .build/logs
+	nice -n -10 python3 -B Tests/System/Logs/incidents.py .build/logs 1 $(or $(SERVERS),$$(command -v redis-server))
+	python3 -B Tests/System/Logs/check.py "$(REHEARSE)" .build/logs
 
 ## Downloads other server versions from conda-forge. Needs micromamba.
 servers:
@@ -232,7 +232,7 @@ lint: python-lint workflow-lint lint-dependencies
 	shellcheck .ci/run .ci/test .ci/pictures Tests/AccountingTests/trial.sh Sources/Domain/Runbook/Scripts/*.sh
 	shellcheck packaging/compile packaging/link
 	shellcheck packaging/tree packaging/remove packaging/packages packaging/test packaging/test-tutorial
-	shellcheck --external-sources Tests/Kubernetes/*.sh Tests/Kubernetes/*/*.sh
+	shellcheck --external-sources Tests/System/Kubernetes/*.sh Tests/System/Kubernetes/*/*.sh
 
 ## Lints Python files, and Python in here-documents. Installs ruff from PyPI into .build if it is missing.
 RUFF := $(or $(shell command -v ruff),.build/ruff/bin/ruff)

@@ -87,4 +87,4 @@ jobs:
           key: tests-${{ hashFiles('Package.*', 'Makefile') }}-${{ github.sha }}
           fail-on-cache-miss: true
       - run: make dependencies test-dependencies
-      - run: Tests/Kubernetes/api/run.sh .build/install-debug/rehearse
+      - run: Tests/System/Kubernetes/api/run.sh .build/install-debug/rehearse

@@ -104,7 +104,7 @@ struct JudgementTests {
 
     @Test("With several StatefulSets, each is scaled up and the PDB selects the pods of all")
     func severalSets() throws {
-        let model = try Self.kubernetes("../Tests/FixedModels/three-shards") {
+        let model = try Self.kubernetes("../Tests/Fixtures/FixedModels/three-shards") {
             $0.placement = ["a", "b", "c", "a", "b", "c"]
         }
         let grown = try model.instructions(.anotherReplica)
@@ -195,7 +195,7 @@ struct JudgementTests {
 
     @Test("No command assigns roles while the placement is unknown")
     func noRolesBeforePlacement() throws {
-        let model = try Self.kubernetes("../Tests/FixedModels/leaders-and-followers") { $0.placement = nil }
+        let model = try Self.kubernetes("../Tests/Fixtures/FixedModels/leaders-and-followers") { $0.placement = nil }
         #expect(Set(model.proposals().map(\.kind)).isDisjoint(with: [.replicasElsewhere, .mastersElsewhere]))
     }
 

@@ -56,7 +56,7 @@ import Testing
 
     @Test("A plan that meets a goal still names the fatal layout that maintenance leaves")
     func driftBesideGoal() throws {
-        let options = try StudyOptions(model: "../Tests/FixedModels/session-cache", runs: 8)
+        let options = try StudyOptions(model: "../Tests/Fixtures/FixedModels/session-cache", runs: 8)
         var survey = OverviewSurvey(options: options, scope: .everything)
         survey.request.replaceGoal(by: try Gate("drain", file: nil))
         let plan = try #require(try survey.answer().result.clusters[0].plan)
@@ -67,7 +67,7 @@ import Testing
     func reasonForReplica() throws {
         var goal = PlanGoal()
         (goal.skipped, goal.maxNewWorkers) = ([.dataBeforeNext], 0)
-        let plan = try Planner(at: "\(Models.directory)/../Tests/FixedModels/session-cache", goal: goal).plan()
+        let plan = try Planner(at: "\(Models.directory)/../Tests/Fixtures/FixedModels/session-cache", goal: goal).plan()
         try #require(plan.recipe.kinds.contains(.failback))
         #expect(!plan.steps.contains { $0.fix.kind == .anotherReplica && $0.reason?.kind == .freeze })
     }
@@ -153,7 +153,7 @@ import Testing
 
     /// If the StatefulSets restart together, a master and its replica may be down at the same time.
     @Test func severalSetsCanBeRestartedInTurn() throws {
-        let options = try StudyOptions(model: "../Tests/FixedModels/leaders-and-followers", runs: 1)
+        let options = try StudyOptions(model: "../Tests/Fixtures/FixedModels/leaders-and-followers", runs: 1)
         let several = try MaintenanceResult.answer(options, goal: PlanGoal()).result
         #expect(several.works.contains { $0.work == Maintenance.restartInTurn.name })
         #expect(try !Self.reference.get().works.contains { $0.work == Maintenance.restartInTurn.name })
@@ -185,7 +185,7 @@ import Testing
 
     @Test func aPodThatStartsSlowlyIsNotStuck() throws {
         let slowDisks: SystemModel = try Models.load(
-            "../Tests/FixedModels/gke-sessions/today", "environment.kubernetesTimings.diskMove=8min")
+            "../Tests/Fixtures/FixedModels/gke-sessions/today", "environment.kubernetesTimings.diskMove=8min")
         #expect(try end(.drain("gke-prod-cache-3f1a9c2e-7kq2"), slowDisks) == .done)
     }
 

@@ -75,7 +75,7 @@ struct PlannedClientTests {
             lines(try String(contentsOf: package.appending(path: path), encoding: .utf8))
         }
         let files = ["JedisWriter.java", "LettuceWriter.java", "writer.go", "writer.js", "writer.py"]
-        let writers = try files.map { try read("Tests/Kubernetes/clients/\($0)") }.joined()
+        let writers = try files.map { try read("Tests/System/Kubernetes/clients/\($0)") }.joined()
         let manual = try read("docs/clients.md")
         for preset in ClientBehaviour.presets {
             guard let code = preset.advice.map({ lines($0.code) }) else { continue }

@@ -307,7 +307,8 @@ struct PlanTests {
 
     @Test("Room for more pods of other sets does not hide a pod that stays pending")
     func fitOfSeveralSets() throws {
-        let shards = Self.models.deletingLastPathComponent().appending(path: "Tests/FixedModels/three-shards").path
+        let shards = Self.models.deletingLastPathComponent().appending(path: "Tests/Fixtures/FixedModels/three-shards")
+            .path
         var deployment = try #require(try Self.model(shards).model.kubernetes)
         for index in deployment.objects.nodes.indices { deployment.objects.nodes[index].allocatablePods = 5 }
         deployment.changeRoster { roster in

@@ -40,7 +40,7 @@ struct BusRestTests {
 
     @Test("If all masters begin with the same epoch")
     func epochCollision() throws {
-        let dump = URL(filePath: #filePath).appending(path: "../../FixedModels/equal-epochs").standardized
+        let dump = URL(filePath: #filePath).appending(path: "../../Fixtures/FixedModels/equal-epochs").standardized
         let loaded = try ModelReader.read(directory: dump.path, overrides: [])
         #expect(Self.missedChanges(loaded.model, try loaded.scenario(named: "freeze-master", overrides: [])) == 0)
     }
@@ -49,7 +49,7 @@ struct BusRestTests {
         "In a larger cluster whose pods wait for their disks",
         arguments: ["rolling-restart", "drain", "delete-master", "restart-all"], ["redis:7.2", "valkey:9.0"])
     func podsAway(scenario: String, engine: String) throws {
-        let dump = URL(filePath: #filePath).appending(path: "../../FixedModels/sixteen-pods").standardized
+        let dump = URL(filePath: #filePath).appending(path: "../../Fixtures/FixedModels/sixteen-pods").standardized
         let overrides = ["engine=\(engine)"]
         let loaded = try ModelReader.read(directory: dump.path, overrides: overrides)
         #expect(Self.missedChanges(loaded.model, try loaded.scenario(named: scenario, overrides: overrides)) == 0)

@@ -10,7 +10,7 @@ import Testing
 @Suite("Pods of several StatefulSets")
 struct PodsOfSeveralSetsTests {
     private static let path = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-        .appendingPathComponent("FixedModels/leaders-and-followers").path
+        .appendingPathComponent("Fixtures/FixedModels/leaders-and-followers").path
 
     /// Leaders are pods 0 to 2 on a, b and c; followers 3 to 5 on b, c and a.
     private func simulation(

@@ -4,14 +4,15 @@ import Testing
 
 @Suite("rehearse apply before it reaches a cluster")
 struct ApplyCommandTests {
-    /// Runs in a copy of Tests/OldPlan, which the first release of the format has written. kubectl only fails.
+    /// Runs in a copy of Tests/Fixtures/OldPlan, which the first release of the format has written. kubectl only fails.
     private func run(_ lines: String) throws -> Tool.Result {
         let scratch = try Scratch()
         try scratch.write("bin/kubectl", "#!/bin/sh\necho 'no cluster here' >&2; exit 1\n")
         return try Tool.shell(
             """
             chmod +x bin/*; ln -s "$REHEARSE" bin/rehearse; PATH=$PWD/bin:$PATH
-            cp -R "\(Tool.package.path)/Tests/OldPlan" fix; cp -R "\(Tool.package.path)/Tests/OldPatch/fix" old
+            cp -R "\(Tool.package.path)/Tests/Fixtures/OldPlan" fix
+            cp -R "\(Tool.package.path)/Tests/Fixtures/OldPatch/fix" old
             exec </dev/null; \(lines)
             """, in: scratch.url)
     }

@@ -87,7 +87,7 @@ struct ClientGateTests {
     @Test("An earlier hook of ours is replaced, and not run a second time")
     func update() throws {
         let scratch = try Scratch()
-        let model = Tool.package.appending(path: "Tests/FixedModels/gke-sessions/fixed").path
+        let model = Tool.package.appending(path: "Tests/Fixtures/FixedModels/gke-sessions/fixed").path
         let result = try Tool.shell(
             "\"$REHEARSE\" '\(model)' --with hook --runs 2 --patch fix && cat fix/patches/*", in: scratch.url)
         #expect(result.output.contains("hook: Update the preStop hook"), "\(result)")
@@ -98,7 +98,7 @@ struct ClientGateTests {
     @Test("An update says that it replaces the user's edits")
     func editedHook() throws {
         let scratch = try Scratch()
-        let model = Tool.package.appending(path: "Tests/FixedModels/gke-sessions/fixed").path
+        let model = Tool.package.appending(path: "Tests/Fixtures/FixedModels/gke-sessions/fixed").path
         let edit = "cp -r '\(model)' model && sed -i 's/sleep 0.1;/sleep 0.2;/' model/cluster.yaml"
         let result = try Tool.shell("\(edit) && \"$REHEARSE\" model --with hook --runs 2 -o json", in: scratch.url)
         #expect(result.output.contains("(replaces your edits)"), "\(result)")

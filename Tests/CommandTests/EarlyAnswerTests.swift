@@ -4,7 +4,7 @@ import Testing
 
 @Suite("The overview shows what it knows as soon as it can", .slow)
 struct EarlyAnswerTests {
-    private static let cache = "Tests/FixedModels/session-cache"
+    private static let cache = "Tests/Fixtures/FixedModels/session-cache"
 
     @Test("A pipe gets the events before the plan is made, and SIGTERM keeps them")
     func terminated() throws {

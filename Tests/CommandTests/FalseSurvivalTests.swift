@@ -8,7 +8,7 @@ struct FalseSurvivalTests {
 
     @Test("The worker that is lost by default has pods, even if the scheduler places them")
     func defaultWorker() throws {
-        let manifests = "Tests/FixedModels/two-nodes-six-pods/kubernetes"
+        let manifests = "Tests/Fixtures/FixedModels/two-nodes-six-pods/kubernetes"
         let answer = try Tool.run(["run", manifests, "lose-worker", "-o", "json"] + Self.few(8)).object()
         #expect((answer["parameters"] as? [String: Any])?["node"] as? String == "node1")
         #expect(try #require(answer[number: "probabilities.recovered.value"]) < 0.5)

@@ -14,7 +14,7 @@ struct HistoryAccessTests {
     /// - Parameter body: takes the port, and the log of the requests.
     private func withServer(_ arguments: [String] = [], _ body: (String, OpenFile) throws -> Void) throws {
         let (port, log) = (try OpenFile.inMemory(), try OpenFile.inMemory())
-        let script = Tool.package.appending(path: "Tests/Mocks/metrics_server.py").path
+        let script = Tool.package.appending(path: "Tests/Fixtures/Mocks/metrics_server.py").path
         let server = try Invocation(["/usr/bin/python3", script] + arguments, .background).start(
             output: port, errors: log)
         defer {

@@ -17,7 +17,7 @@ struct KubectlTests {
             """
             export HOME=\(folder); mkdir $HOME/bin; ln -s "$REHEARSE" $HOME/bin/rehearse
             export PATH=$HOME/bin:$PWD/packaging:$PATH
-            python3 Tests/Mocks/api_server.py >$HOME/port 2>$HOME/requests & SERVER=$!
+            python3 Tests/Fixtures/Mocks/api_server.py >$HOME/port 2>$HOME/requests & SERVER=$!
             trap 'kill -9 $SERVER' EXIT
             until [ -s $HOME/port ] || ! kill -0 $SERVER; do sleep 0.05; done
             printf '%s\\n' 'apiVersion: v1' 'kind: Config' 'current-context: test' \

@@ -163,11 +163,11 @@ struct PatchFolderTests {
         #expect(result.errors.contains("it was made for namespace shop, and the servers are in test"))
     }
 
-    /// Runs `check` on a copy of Tests/OldPatch, whose folder `fix` was written by the first release of the format.
+    /// Runs `check` on a copy of Tests/Fixtures/OldPatch, whose folder `fix` is from the first release of the format.
     private func checkOldPatch(after change: String) throws -> Tool.Result {
         try run(
             """
-            cp -R "\(Tool.package.path)/Tests/OldPatch/." .; \(change)
+            cp -R "\(Tool.package.path)/Tests/Fixtures/OldPatch/." .; \(change)
             rehearse check dump.yaml nodes.txt fix --fail-on problem -o wide
             """, files: [:])
     }
@@ -185,7 +185,7 @@ struct PatchFolderTests {
     func difference() throws {
         let result = try run(
             """
-            cd "\(Tool.package.path)/Tests/OldPatch"
+            cd "\(Tool.package.path)/Tests/Fixtures/OldPatch"
             rehearse diff dump.yaml fix --on nodes.txt --replications 2 --quiet
             """, files: [:])
         #expect(result.status == 0 && result.output.contains("better"), "\(result)")

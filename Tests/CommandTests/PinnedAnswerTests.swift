@@ -10,7 +10,7 @@ struct PinnedAnswerTests {
     static let directory = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Answers")
 
     /// Manifests without roles or placement.
-    private static let manifests = "Tests/FixedModels/two-nodes-six-pods/kubernetes"
+    private static let manifests = "Tests/Fixtures/FixedModels/two-nodes-six-pods/kubernetes"
 
     /// The commands, each with a name for its files. They use few runs, because only the wording and the fields are
     /// checked. `_` stands for a space within a word.

@@ -19,7 +19,7 @@ struct PlaceTests {
 
     @Test("Pods of several StatefulSets are named")
     func severalSets() throws {
-        let json = try Tool.run("place", "Tests/FixedModels/leaders-and-followers", "-o", "json").object()
+        let json = try Tool.run("place", "Tests/Fixtures/FixedModels/leaders-and-followers", "-o", "json").object()
         #expect(json["statefulSet"] as? String == "redis-leader, redis-follower")
         #expect((json["pods"] as? [String])?.last == "redis-follower-2")
     }

@@ -30,7 +30,14 @@ struct SharedWorkTests {
 
     @Test("A part that an earlier release wrote with a built-in scenario still merges")
     func oldPart() throws {
-        let merged = try Tool.run("merge", "Tests/OldPart/lose-power.jsonl")
+        // The part names its model as Tests/FixedModels/two-hosts.
+        let scratch: Scratch = try Scratch()
+        defer { withExtendedLifetime(scratch) {} }
+        let merged: Tool.Result = try Tool.shell(
+            """
+            ln -s "\(Tool.package.path)/Tests/Fixtures" Tests
+            "$REHEARSE" merge Tests/OldPart/lose-power.jsonl
+            """, in: scratch.url)
         #expect(merged.status == 0 && merged.output.contains("2 alternatives"), "\(merged.errors)")
     }
 

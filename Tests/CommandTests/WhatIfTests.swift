@@ -4,7 +4,7 @@ import Testing
 
 @Suite("rehearse what-if", .verySlow)
 struct WhatIfTests {
-    private static let dump: String = "Tests/FixedModels/gke-sessions/fixed"
+    private static let dump: String = "Tests/Fixtures/FixedModels/gke-sessions/fixed"
 
     private func ask(_ words: String, of model: String = Tool.twoNodes, runs: Int = 6) throws -> Tool.Result {
         try Tool.run(["what-if", model, "--runs", "\(runs)"] + words.split(separator: " ").map(String.init))
@@ -19,7 +19,7 @@ struct WhatIfTests {
         arguments: [("traffic=3x", false), ("disturbances.networkLossesPerMonth=10", true)])
     func falseFailovers(change: String, hasRow: Bool) throws {
         let words = "\(change) kill-master --set demand.keys=80M --set demand.writes=25k -o json"
-        let answer = try cluster(in: ask(words, of: "Tests/FixedModels/sixteen-pods"))
+        let answer = try cluster(in: ask(words, of: "Tests/Fixtures/FixedModels/sixteen-pods"))
         let figures = try #require(answer["figures"] as? [[String: Any]])
         #expect(figures.contains { $0["id"] as? String == "falseFailovers" } == hasRow)
     }

@@ -19,12 +19,12 @@ struct WorkBudgetTests {
         }
     }
 
-    private static let gke = "Tests/FixedModels/gke-sessions"
-    private static let cache = "Tests/FixedModels/twelve-pod-cache"
+    private static let gke = "Tests/Fixtures/FixedModels/gke-sessions"
+    private static let cache = "Tests/Fixtures/FixedModels/twelve-pod-cache"
     private static let loaded = "\(gke)/today \(gke)/demand.yaml"
     private static let sixtyLoaded =
-        "Tests/FixedModels/sixty-pods Tests/FixedModels/cloud-disks/storage-class.yaml --set demand.keys=300M "
-        + "--set demand.reads=500k --set demand.writes=100k"
+        "Tests/Fixtures/FixedModels/sixty-pods Tests/Fixtures/FixedModels/cloud-disks/storage-class.yaml "
+        + "--set demand.keys=300M --set demand.reads=500k --set demand.writes=100k"
 
     static let budgets = [
         Budget("the reference", Tool.twoNodes, runs: 1621, events: 4_520_000),
@@ -36,25 +36,27 @@ struct WorkBudgetTests {
         Budget("clients", "clients \(Tool.twoNodes)", runs: 299, events: 600_000),
         Budget(
             "a full cache",
-            "capacity Tests/FixedModels/full-cache --set demand.keys=90M --set demand.writes=2k --runs 2", runs: 821,
+            "capacity Tests/Fixtures/FixedModels/full-cache --set demand.keys=90M --set demand.writes=2k --runs 2",
+            runs: 821,
             events: 2_350_000),
         Budget(
             "a plan for a cache of 12 pods",
             "diff \(cache)/old.yaml \(cache)/new.yaml --on \(cache)/cluster.yaml --on \(cache)/nodes.txt "
                 + "--patch FOLDER",
             runs: 1217, events: 6_500_000),
-        Budget("60 pods", "Tests/FixedModels/sixty-pods", runs: 297, events: 18_150_000),
+        Budget("60 pods", "Tests/Fixtures/FixedModels/sixty-pods", runs: 297, events: 18_150_000),
         Budget(
-            "60 pods with cloud disks", "Tests/FixedModels/sixty-pods Tests/FixedModels/cloud-disks/storage-class.yaml",
+            "60 pods with cloud disks",
+            "Tests/Fixtures/FixedModels/sixty-pods Tests/Fixtures/FixedModels/cloud-disks/storage-class.yaml",
             runs: 288, events: 17_040_000),
         Budget(
             "the capacity of 60 loaded pods", "capacity \(sixtyLoaded) --in 12months", runs: 285, events: 15_000_000),
         Budget("more traffic on 60 loaded pods", "what-if \(sixtyLoaded) traffic=3x", runs: 396, events: 27_280_000),
         Budget("9 pods with a workload", loaded, runs: 1811, events: 17_500_000),
         Budget("a year of the same", "availability \(loaded)", runs: 1812, events: 16_960_000),
-        Budget("a cache", "Tests/FixedModels/session-cache", runs: 1812, events: 11_100_000),
+        Budget("a cache", "Tests/Fixtures/FixedModels/session-cache", runs: 1812, events: 11_100_000),
         Budget(
-            "manifests without roles", "Tests/FixedModels/two-nodes-six-pods/kubernetes",
+            "manifests without roles", "Tests/Fixtures/FixedModels/two-nodes-six-pods/kubernetes",
             runs: 1446, events: 2_840_000),
         Budget(
             "a new image",

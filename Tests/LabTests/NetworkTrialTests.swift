@@ -50,7 +50,7 @@ struct NetworkTrialTests {
         let scratch = try Scratch()
         let overrides = (parameters + ["for=6s"]).map { "scenario.\($0)" }
         let loaded = try ModelReader.read(
-            directory: LabTests.package.path + "/Tests/Network/model",
+            directory: LabTests.package.path + "/Tests/System/Network/model",
             overrides: ["cluster-node-timeout=1000"] + overrides)
         var options = LabOptions(output: scratch.path + "/out")
         options.settle = 2_000_000_000

@@ -6,11 +6,13 @@ import SystemModel
 import TestTraits
 import Testing
 
-/// Recordings of Redis 8.8 and Valkey 9.1 without notes, from Tests/Recordings/record.py. The node timeout is 2 s.
+/// Recordings of Redis 8.8 and Valkey 9.1 without notes, from Tests/Fixtures/Recordings/record.py.
+/// The node timeout is 2 s.
 @Suite(.slow)
 struct RealRecordingTests {
     private static func recording(_ name: String) throws -> Recording {
-        let archive = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../Recordings/real.tar.xz")
+        let archive = URL(filePath: #filePath).deletingLastPathComponent().appending(
+            path: "../Fixtures/Recordings/real.tar.xz")
         let tar = Invocation(["tar", "-xJOf", archive.path, "\(name).jsonl"], .background)
         return try RecordingReader.read(Array(tar.run(timeout: .seconds(600)).output.utf8), file: name)
     }

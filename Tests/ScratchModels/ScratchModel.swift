@@ -3,16 +3,16 @@ package import ModelFile
 package import SavedText
 import Scenarios
 
-/// A model in its own directory that a test may break. It is a copy from Tests/FixedModels, or starts empty.
+/// A model in its own directory that a test may break. It is a copy from Tests/Fixtures/FixedModels, or starts empty.
 ///
-/// The models in Tests/FixedModels don't change with the shipped ones, so line numbers in tests stay valid.
+/// The models in Tests/Fixtures/FixedModels don't change with the shipped ones, so line numbers in tests stay valid.
 package final class ScratchModel {
     package let path: String
 
     private static let fixed = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-        .appendingPathComponent("FixedModels").path
+        .appendingPathComponent("Fixtures/FixedModels").path
 
-    /// A copy of a model in Tests/FixedModels, or an empty directory if the name is nil.
+    /// A copy of a model in Tests/Fixtures/FixedModels, or an empty directory if the name is nil.
     package convenience init(copyOf name: String? = nil) throws {
         try self.init(at: name.map { "\(Self.fixed)/\($0)" })
     }

@@ -50,7 +50,9 @@ struct OverviewBenchmark {
         }
     }
 
-    private func modelPath(_ name: String) -> String { root.appending(path: "Tests/FixedModels/\(name)").path }
+    private func modelPath(_ name: String) -> String {
+        root.appending(path: "Tests/Fixtures/FixedModels/\(name)").path
+    }
 
     /// Generates the input files of a cluster, and returns their paths.
     private func dump(masters: Int, replicas: Int = 1, workers: Int) throws -> [String] {

@@ -34,7 +34,7 @@ def changed(document, path, value):
 
 
 def rejected_updates(limit, cluster):
-    example = TESTS.parents[1] / "models/valkey-three-zones/kubernetes"
+    example = TESTS.parents[2] / "models/valkey-three-zones/kubernetes"
     lines = cluster.run(f"kubectl patch --local -f '{example}' --type merge -p {{}} -o jsonpath='{{@}}{{\"\\n\"}}'")
     objects = [item for item in map(json.loads, lines.splitlines()) if item["kind"] in COLLECTIONS]
     rejected, count = [], 0

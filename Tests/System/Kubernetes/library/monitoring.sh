@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Runs `rehearse watch` from the shipped manifests, with cluster DNS and a Prometheus that has the shipped alert rules.
 : "${tests:?}" "${password:?}"
-shipped=$tests/../../packaging/watch
+shipped=$tests/../../../packaging/watch
 
 # start_dns [SECONDS]: serves the names of Services at the kubelets' DNS address, to the pods and to the lab itself.
 # Answers are cached for that long. kubeadm configures 30 s.
@@ -26,7 +26,7 @@ END
 # The image stands in for that of packaging/watch/Containerfile: it has the same kubectl, but no gnuplot.
 prepare_watch() (
     tools=$LAB_TOOLS
-    # shellcheck source=Tests/Kubernetes/lab/images.sh
+    # shellcheck source=Tests/System/Kubernetes/lab/images.sh
     . "$tests/lab/images.sh"
     copy_programs /run/lab/watch /usr/bin/{sh,env,nice} "$tools/kubernetes-client/usr/bin/kubectl" /run/lab/bin/rehearse
     pack_image /run/lab/watch rehearse:watch '["rehearse"]' Entrypoint

@@ -3,7 +3,7 @@
 # shellcheck disable=SC2034 # The library reads them.
 statefulset=carts selector='app=carts,!job-name' password=
 rm manifests/*
-cp "${tests:?}"/../../models/valkey-three-zones/kubernetes/{storage,valkey}.yaml manifests
+cp "${tests:?}"/../../../models/valkey-three-zones/kubernetes/{storage,valkey}.yaml manifests
 # The official image is built without protected mode, unlike the lab's.
 sed -i -e 's|valkey/valkey:.*|valkey/valkey:9.0.3|' -e '/^    dir /a\    protected-mode no' manifests/valkey.yaml
 add_workers worker-a{1,2}:eu-west-1a worker-b{1,2}:eu-west-1b worker-c{1,2}:eu-west-1c

@@ -3,7 +3,7 @@
 # drained, all pods restart, and a worker dies.
 # shellcheck disable=SC2034 # The library reads them.
 statefulset=sessions selector='app=sessions,!job-name' password=
-example=${tests:?}/../../models/session-cache
+example=${tests:?}/../../../models/session-cache
 rm manifests/*
 sed -e '/storageClassName/d' -e 's/storage: 5Gi/storage: 1Gi/' "$example/kubernetes/redis.yaml" >manifests/redis.yaml
 add_workers node1 node2 node3

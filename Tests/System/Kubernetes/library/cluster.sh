@@ -207,7 +207,7 @@ is_healthy() {
 use_reference() {
     statefulset=redis-app selector='app=redis,!job-name' password=
     rm manifests/*
-    cp "${tests:?}"/../../models/two-nodes-six-pods/kubernetes/redis*.yaml manifests
+    cp "${tests:?}"/../../../models/two-nodes-six-pods/kubernetes/redis*.yaml manifests
     # The lab has a default StorageClass, which the reference's volumes don't belong to.
     sed -i -e 's/image: redis$/image: redis:8.8.0/' -e '/^        accessModes:/a\        storageClassName: ""' manifests/redis.yaml
 }

@@ -3,7 +3,7 @@
 # Tests rehearse apply with a real API server, kubectl, Helm and servers, all on loopback. See docs/contributing.md.
 set -eu
 here=$(dirname "$(readlink -f "$0")")
-build=$(readlink -m "$here/../../../.build/api-test")
+build=$(readlink -m "$here/../../../../.build/api-test")
 
 command -v micromamba >/dev/null || {
     echo "api-test: it needs micromamba, to download Kubernetes, Helm, Redis and Valkey" >&2

@@ -29,7 +29,7 @@ class Cluster:
         self.programs = folder / "bin"
         self.pods = PodRunner(plane, self.name, f"{plane.network}.{number}", self.programs)
         (self.programs / "rehearse").symlink_to(program)
-        (self.programs / "kubectl-rehearse").symlink_to(TESTS.parents[1] / "packaging/kubectl-rehearse")
+        (self.programs / "kubectl-rehearse").symlink_to(TESTS.parents[2] / "packaging/kubectl-rehearse")
         config = json.loads(plane.kubeconfig.read_text())
         config["contexts"][0]["context"]["namespace"] = self.name
         kubeconfig = plane.folder / f"{self.name}.json"

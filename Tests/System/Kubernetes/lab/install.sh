@@ -10,7 +10,7 @@ packages=(
 )
 
 images=$(dirname "$(readlink -f "$0")")/images.sh
-# shellcheck source=Tests/Kubernetes/lab/images.sh
+# shellcheck source=Tests/System/Kubernetes/lab/images.sh
 . "$images"
 
 # The installation is reused until these scripts change.

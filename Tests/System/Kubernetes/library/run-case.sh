@@ -8,34 +8,34 @@ tests=$(dirname "$(dirname "$(readlink -f "$0")")")
 # The space, the quote and the dollar sign find commands that don't quote the password.
 password="it's \$ $(openssl rand -hex 8)"
 
-# shellcheck source=Tests/Kubernetes/library/checks.sh
+# shellcheck source=Tests/System/Kubernetes/library/checks.sh
 . "$tests/library/checks.sh"
-# shellcheck source=Tests/Kubernetes/library/cluster.sh
+# shellcheck source=Tests/System/Kubernetes/library/cluster.sh
 . "$tests/library/cluster.sh"
-# shellcheck source=Tests/Kubernetes/library/advice.sh
+# shellcheck source=Tests/System/Kubernetes/library/advice.sh
 . "$tests/library/advice.sh"
-# shellcheck source=Tests/Kubernetes/library/apply.sh
+# shellcheck source=Tests/System/Kubernetes/library/apply.sh
 . "$tests/library/apply.sh"
-# shellcheck source=Tests/Kubernetes/library/changes.sh
+# shellcheck source=Tests/System/Kubernetes/library/changes.sh
 . "$tests/library/changes.sh"
-# shellcheck source=Tests/Kubernetes/library/life.sh
+# shellcheck source=Tests/System/Kubernetes/library/life.sh
 . "$tests/library/life.sh"
-# shellcheck source=Tests/Kubernetes/library/drill.sh
+# shellcheck source=Tests/System/Kubernetes/library/drill.sh
 . "$tests/library/drill.sh"
-# shellcheck source=Tests/Kubernetes/library/volumes.sh
+# shellcheck source=Tests/System/Kubernetes/library/volumes.sh
 . "$tests/library/volumes.sh"
-# shellcheck source=Tests/Kubernetes/library/faults.sh
+# shellcheck source=Tests/System/Kubernetes/library/faults.sh
 . "$tests/library/faults.sh"
-# shellcheck source=Tests/Kubernetes/library/monitoring.sh
+# shellcheck source=Tests/System/Kubernetes/library/monitoring.sh
 . "$tests/library/monitoring.sh"
-# shellcheck source=Tests/Kubernetes/library/clients.sh
+# shellcheck source=Tests/System/Kubernetes/library/clients.sh
 . "$tests/library/clients.sh"
 
 cd "$2"
 cp -r "$tests/manifests" "$tests/chart" .
 ln -s "$LAB_TOOLS/../helm3/bin" /run/lab/helm3
 ln -s "$3" /run/lab/bin/rehearse
-ln -s "$tests/../../packaging/kubectl-rehearse" /run/lab/bin/
+ln -s "$tests/../../../packaging/kubectl-rehearse" /run/lab/bin/
 
 save_final_state() {
     local pod address

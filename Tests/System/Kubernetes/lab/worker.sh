@@ -4,7 +4,7 @@
 set -euo pipefail
 [ -f /run/lab/tokens.csv ] || { echo "worker.sh only runs inside lab.sh" >&2; exit 1; }
 self=$(readlink -f "$0")
-# shellcheck source=Tests/Kubernetes/lab/cgroups.sh
+# shellcheck source=Tests/System/Kubernetes/lab/cgroups.sh
 . "$(dirname "$self")/cgroups.sh"
 name=$2 zone=${3:-}
 state=/run/lab/workers/$name

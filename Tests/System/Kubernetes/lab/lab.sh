@@ -6,7 +6,7 @@
 # can't reach any other cluster. When the lab's first process ends, the kernel removes all of it except the cgroups.
 set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")
-# shellcheck source=Tests/Kubernetes/lab/cgroups.sh
+# shellcheck source=Tests/System/Kubernetes/lab/cgroups.sh
 . "$here/cgroups.sh"
 tools=$1 logs=$2
 shift 2

@@ -26,7 +26,7 @@ from servers import own_cgroup, server_name
 from shard import Shard, Workload
 
 HERE = Path(__file__).resolve().parent
-FILES = HERE.parent.parent / ".build" / "sizing"
+FILES = HERE.parents[2] / ".build" / "sizing"
 WORKLOADS = {
     "small": Workload(keys=1_750_000, value_bytes=500, writes_per_second=3000, has_aof=True),
     "large": Workload(keys=340_000, value_bytes=3000, writes_per_second=800),

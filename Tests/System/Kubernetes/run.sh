@@ -9,7 +9,7 @@
 #   CLIENT_*  options of the cases "clients" and "clients-failures": see clients/README.md
 set -euo pipefail
 tests=$(dirname "$(readlink -f "$0")")
-repository=$(dirname "$(dirname "$tests")")
+repository=$(readlink -f "$tests/../../..")
 build=$repository/.build/kubernetes
 results=$(readlink -m "${RESULTS:-$build/results}")
 
@@ -46,7 +46,7 @@ hash_inputs() {
         sha256sum <"$REHEARSE"
         printf '%s\n' "${options[@]}"
         cd "$repository"
-        find Tests/Kubernetes/{chart,clients,lab,library,manifests} packaging/{kubectl-rehearse,watch} \
+        find Tests/System/Kubernetes/{chart,clients,lab,library,manifests} packaging/{kubectl-rehearse,watch} \
             models/{session-cache,two-nodes-six-pods,valkey-three-zones} -type f ! -name '*.md' ! -name '*.pyc' -print0 |
             LC_ALL=C sort -z | xargs -0 sha256sum
     } | sha256sum
