@@ -4,7 +4,10 @@ import ModelFile
 import RedisCluster
 import SystemModel
 
-/// The faults of patch releases that show only while a cluster has two versions. docs/changes.md has the evidence.
+/// The faults of patch releases that show only while a cluster has two versions.
+///
+/// Each harm and its remedy was reproduced on real servers. The boundaries at 7.2.6, 7.4.1 and 7.4.2 come from Redis's
+/// source code.
 struct MixedVersions {
     private struct Release {
         let product: ServerVersion.Product
