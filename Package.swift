@@ -124,7 +124,7 @@ let package = Package(
         optimised("Quantities"),
         // Formats numbers and Markdown, the same way for the terminal and for reports. Imports nothing.
         module("Wording"),
-        // The tree of JSON values, and its parser. Imports nothing.
+        // The tree of JSON values, its parser and its writer. Imports nothing.
         module("JSON"),
         // Named streams of uniforms. Imports nothing.
         optimised("Randomness"),
@@ -347,7 +347,7 @@ let package = Package(
         module(
             "LiveModel",
             [
-                "Dataset", "DiscreteEvent", "InputFields", "LiveCapacity", "LiveCluster", "ModelFile",
+                "Dataset", "DiscreteEvent", "InputFields", "JSON", "LiveCapacity", "LiveCluster", "ModelFile",
                 "OperatingSystem", "PodAnalysis", "RESP", "RedisClient", "RedisCluster", "RedisText", "SavedText",
                 "Settings", "SystemModel",
             ]),

@@ -1,5 +1,6 @@
 import Foundation
 import InputFields
+import JSON
 import ModelFile
 import Patching
 import RedisCluster
@@ -13,7 +14,7 @@ import Testing
 @Suite("The allow-list of imported objects")
 struct ObjectFilterTests {
     private func filtered(
-        _ items: [[String: Any]], selected: Set<String> = SharedNamespace.serverPods, members: Set<String> = []
+        _ items: [JSONObject], selected: Set<String> = SharedNamespace.serverPods, members: Set<String> = []
     ) throws -> String {
         try #require(KubernetesObjects(items, selected: selected).text(members: members, password: nil))
     }
@@ -35,8 +36,8 @@ struct ObjectFilterTests {
     @Test("The filtered objects give the same model as the whole dump")
     func sameModel() throws {
         let items = try SharedNamespace.items()
-        let dump = try JSONEncoder().encode(UntypedJSON(["kind": "List", "items": items] as JSONObject))
-        let (whole, kept) = (try model(String(decoding: dump, as: UTF8.self)), try model(filtered(items)))
+        let dump: String = KubernetesObjects.listText(of: items)
+        let (whole, kept) = (try model(dump), try model(filtered(items)))
         // Only secrets differ, and the parts of another workload that the scheduler doesn't read.
         let differences = ModelDifference.all(whole, kept).filter { difference in
             let isOfOtherPod = difference.name.contains("web-1") && difference.name.contains(/image|variable/)
@@ -54,11 +55,11 @@ struct ObjectFilterTests {
 
     @Test("NetworkPolicies are kept with their rules")
     func networkPolicies() throws {
-        let policy: [String: Any] = [
-            "apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": ["name": "closed"],
-            "spec": ["policyTypes": ["Egress"]],
-        ]
-        let text = try filtered(SharedNamespace.items() + [policy])
+        let policy: String = """
+            [{"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "closed"},
+              "spec": {"policyTypes": ["Egress"]}}]
+            """
+        let text = try filtered(SharedNamespace.items() + SharedNamespace.parse(policy))
         #expect(text.contains("NetworkPolicy") && text.contains("Egress"))
     }
 
@@ -72,9 +73,8 @@ struct ObjectFilterTests {
     @Test("A second cluster in the namespace is not mistaken for the servers")
     func secondCluster() throws {
         let items = try SharedNamespace.items()
-        let data = try JSONEncoder().encode(UntypedJSON(items.filter { $0.kind == "StatefulSet" }))
-        let renamed = String(decoding: data, as: UTF8.self).replacing("cache", with: "queue")
-        let second = try #require(UntypedJSON(parsing: Data(renamed.utf8)).value as? [[String: Any]])
+        let sets: String = JSONWriter.text(of: JSONValue(objects: items.filter { $0.kind == "StatefulSet" }))
+        let second: [JSONObject] = try SharedNamespace.parse(sets.replacing("cache", with: "queue"))
         #expect(ModelDifference.all(try model(filtered(items)), try model(filtered(items + second))) == [])
     }
 

@@ -1,4 +1,6 @@
 import Foundation
+import JSON
+import Testing
 
 @testable import LiveModel
 
@@ -7,10 +9,13 @@ import Foundation
 enum SharedNamespace {
     static let serverPods = Set((0..<6).map { "cache-\($0)" })
 
-    static func items() throws -> [[String: Any]] {
+    static func items() throws -> [JSONObject] {
         let objects = (1...3).map(node) + [statefulSet] + (0..<6).flatMap { [pod($0), claim($0), volume($0)] } + others
-        let list = try UntypedJSON(parsing: Data("[\(objects.joined(separator: ","))]".utf8))
-        return list.value as? [[String: Any]] ?? []
+        return try parse("[\(objects.joined(separator: ","))]")
+    }
+
+    static func parse(_ list: String) throws -> [JSONObject] {
+        try #require(JSONValue(parsing: ArraySlice(list.utf8)).objects)
     }
 
     static var clusterNodes: String {

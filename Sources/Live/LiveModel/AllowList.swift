@@ -1,3 +1,5 @@
+import JSON
+
 /// The parts of a JSON value that are kept. An allow-list for an array applies to each of its elements.
 indirect enum AllowList: Sendable, ExpressibleByDictionaryLiteral, ExpressibleByStringLiteral {
     case everything
@@ -20,69 +22,23 @@ indirect enum AllowList: Sendable, ExpressibleByDictionaryLiteral, ExpressibleBy
         return .fields(one.merging(other) { _, newer in newer })
     }
 
-    func filter(_ object: [String: Any]) -> [String: Any] {
+    func filter(_ object: JSONObject) -> JSONObject {
         switch self {
         case .everything: return object
         case .entries(let isKept): return object.filter { isKept($0.key) }
         case .fields(let lists):
-            var kept: [String: Any] = [:]
+            var kept: JSONObject = [:]
             for (key, value) in object {
-                let list = lists[key] ?? (value is [String: Any] ? lists["*"] : nil)
+                let list = lists[key] ?? (value.fields != nil ? lists["*"] : nil)
                 kept[key] = list?.filter(value: value)
             }
             return kept
         }
     }
 
-    private func filter(value: Any) -> Any? {
+    private func filter(value: JSONValue) -> JSONValue? {
         if case .everything = self { return value }
-        if let elements = value as? [Any] { return elements.compactMap(filter(value:)) }
-        return (value as? [String: Any]).map { filter($0) }
-    }
-}
-
-/// A Kubernetes object, or a part of one, as `UntypedJSON` reads it.
-typealias JSONObject = [String: Any]
-
-extension JSONObject {
-    func object(_ path: String...) -> JSONObject { path.reduce(self) { $0[$1] as? JSONObject ?? [:] } }
-    func objects(_ key: String) -> [JSONObject] { self[key] as? [JSONObject] ?? [] }
-    func string(_ key: String) -> String { self[key] as? String ?? "" }
-    func strings(_ key: String) -> [String] { self[key] as? [String] ?? [] }
-
-    var kind: String { string("kind") }
-    var name: String { object("metadata").string("name") }
-    /// For example, `StatefulSet/redis`.
-    var reference: String { "\(kind)/\(name)" }
-    var owners: [String] {
-        object("metadata").objects("ownerReferences").map { "\($0.kind)/\($0.string("name"))" }
-    }
-
-    /// A Pod itself, or the pod template of a workload.
-    var pod: JSONObject {
-        switch kind {
-        case "Pod": self
-        case "CronJob": object("spec", "jobTemplate", "spec", "template")
-        default: object("spec", "template")
-        }
-    }
-
-    var containers: [JSONObject] {
-        pod.object("spec").objects("initContainers") + pod.object("spec").objects("containers")
-    }
-
-    /// The IP addresses of a Pod.
-    var addresses: [String] {
-        let status = object("status")
-        return ([status.string("podIP")] + status.objects("podIPs").map { $0.string("ip") }).filter { !$0.isEmpty }
-    }
-
-    /// All nested mappings, at any depth, that are the value of the given key.
-    func all(_ key: String) -> [JSONObject] {
-        flatMap { name, value -> [JSONObject] in
-            var children = value as? [JSONObject] ?? []
-            if let child = value as? JSONObject { children = [child] }
-            return name == key ? children : children.flatMap { $0.all(key) }
-        }
+        if case .list(let elements) = value { return .list(elements.compactMap(filter(value:))) }
+        return value.fields.map { JSONValue(fields: filter($0)) }
     }
 }

@@ -1,11 +1,10 @@
 import FoundationEssentials
+import JSON
 package import LiveCluster
 import SystemModel
 
 /// The Kubernetes objects around the servers, as kubectl lists them. Secrets are never requested.
-///
-/// The objects are immutable JSON values, so threads may share them.
-package struct KubernetesObjects: @unchecked Sendable {
+package struct KubernetesObjects: Sendable {
     /// The folder of a model's manifests.
     static let folder = "kubernetes"
     static let fileName = "kubernetes/objects.json"
@@ -39,8 +38,8 @@ package struct KubernetesObjects: @unchecked Sendable {
         func list(_ kinds: [String], _ options: [String]) throws(Kubectl.Failure) -> [JSONObject] {
             let command = [kubectl, "get", kinds.joined(separator: ","), "--output", "json"] + options + common
             let answer = try Kubectl.answer(command, timeout: timeout)
-            let object = try? UntypedJSON(parsing: answer).value as? JSONObject
-            guard let items = object?["items"] as? [JSONObject] else {
+            let object: JSONObject? = try? JSONValue(parsing: ArraySlice(answer)).fields
+            guard let items = object?["items"]?.objects else {
                 throw Kubectl.Failure(phrase: "its output is not a list of objects")
             }
             return items
@@ -93,7 +92,7 @@ package struct KubernetesObjects: @unchecked Sendable {
     package var selectedPods: [PodObservation] {
         pods.filter { selected.contains($0.name) }.map { pod in
             PodObservation(
-                name: pod.name, worker: pod.object("spec")["nodeName"] as? String,
+                name: pod.name, worker: pod.object("spec")["nodeName"]?.string,
                 phase: pod.object("status").string("phase"), addresses: Array(pod.addresses))
         }
     }
@@ -101,7 +100,7 @@ package struct KubernetesObjects: @unchecked Sendable {
     /// A selector for the selected pods and their replacements.
     package var commonLabels: String {
         let labels: [Set<String>] = pods.filter { selected.contains($0.name) }.map { pod in
-            let all: [String: String] = pod.object("metadata", "labels").compactMapValues { $0 as? String }
+            let all: [String: String] = pod.object("metadata", "labels").compactMapValues(\.string)
             // An upgrade changes these.
             let endings: [String] = ["-hash", "chart", "version", "revision"]
             return Set(
@@ -113,8 +112,12 @@ package struct KubernetesObjects: @unchecked Sendable {
     /// A List in which to look for the servers. It may have passwords, so it must not be saved.
     package func listText(ofSelectedOnly: Bool) -> String {
         if ofSelectedOnly, let text = text(members: [], password: nil) { return text }
-        let list: JSONObject = ["apiVersion": "v1", "kind": "List", "items": items]
-        return (try? UntypedJSON(list).text()) ?? ""
+        return Self.listText(of: items)
+    }
+
+    static func listText(of items: [JSONObject]) -> String {
+        let list: JSONObject = ["apiVersion": .text("v1"), "kind": .text("List"), "items": JSONValue(objects: items)]
+        return JSONWriter.text(of: JSONValue(fields: list))
     }
 
     /// The addresses of all pods.
@@ -143,7 +146,6 @@ package struct KubernetesObjects: @unchecked Sendable {
         let unselectedPods = pods.filter { $0.addresses.contains(where: unselectedAddresses.contains) }.map(\.name)
         let filter = ObjectFilter(items, serverPods: selected.union(unselectedPods))
         guard filter.hasController else { return nil }
-        let list: JSONObject = ["apiVersion": "v1", "kind": "List", "items": filter.objects(without: password)]
-        return try? UntypedJSON(list).text() + "\n"
+        return Self.listText(of: filter.objects(without: password))
     }
 }

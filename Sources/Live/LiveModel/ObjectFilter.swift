@@ -1,3 +1,4 @@
+import JSON
 import PodAnalysis
 
 /// Reduces the objects of a namespace to the ones that the model reads, and to the fields in `KeptFields`.
@@ -64,16 +65,16 @@ struct ObjectFilter {
     /// Whether the object has all these labels. An empty set matches nothing.
     private static func has(_ labels: [String: String], _ object: JSONObject) -> Bool {
         let objectLabels = object.object("metadata", "labels")
-        return !labels.isEmpty && labels.allSatisfy { objectLabels[$0.key] as? String == $0.value }
+        return !labels.isEmpty && labels.allSatisfy { objectLabels[$0.key]?.string == $0.value }
     }
 
     private static func selects(_ workload: JSONObject, _ pod: JSONObject) -> Bool {
-        has(workload.object("spec", "selector", "matchLabels").compactMapValues { $0 as? String }, pod)
+        has(workload.object("spec", "selector", "matchLabels").compactMapValues(\.string), pod)
     }
 
     /// The labels that the pod templates of all these workloads have in common.
     private static func sharedLabels(of workloads: [JSONObject]) -> [String: String] {
-        let labels = workloads.map { $0.pod.object("metadata", "labels").compactMapValues { $0 as? String } }
+        let labels = workloads.map { $0.pod.object("metadata", "labels").compactMapValues(\.string) }
         return (labels.first ?? [:]).filter { label in labels.allSatisfy { $0[label.key] == label.value } }
     }
 
@@ -89,17 +90,19 @@ struct ObjectFilter {
         var object = filtered
         var spec = filtered.object("spec")
         if item.kind == "Pod" {
-            spec["containers"] = zip(spec.objects("containers"), containerHints).map { container, hints in
+            let withHints: [JSONObject] = zip(spec.objects("containers"), containerHints).map { container, hints in
                 container.merging(hints) { _, new in new }
             }
+            spec["containers"] = JSONValue(objects: withHints)
         } else {
             // `KeptFields` has dropped this workload's pod template, so build a minimal one.
             let namedHints = zip(containers, containerHints).map { container, hints in
-                hints.merging(["name": container.string("name")]) { _, new in new }
+                hints.merging(["name": .text(container.string("name"))]) { _, new in new }
             }
-            spec["template"] = ["spec": ["containers": namedHints]]
+            let podSpec: JSONValue = JSONValue(fields: ["containers": JSONValue(objects: namedHints)])
+            spec["template"] = JSONValue(fields: ["spec": podSpec])
         }
-        object["spec"] = spec
+        object["spec"] = JSONValue(fields: spec)
         return object
     }
 
@@ -108,18 +111,17 @@ struct ObjectFilter {
     private func controllerHints(of container: JSONObject, in item: JSONObject) -> JSONObject {
         var hints: JSONObject = [:]
         let image = container.string("image")
-        if image.split(separator: "/").last?.contains("-operator") == true { hints["image"] = image }
+        if image.split(separator: "/").last?.contains("-operator") == true { hints["image"] = .text(image) }
         guard item.kind != "Pod" else { return hints }
         let command = container.strings("command") + container.strings("args")
         let mountedMapNames = Set(item.pod.all("configMap").map { $0.string("name") })
         let mountedMaps = items.filter { $0.kind == "ConfigMap" && mountedMapNames.contains($0.name) }
         let mountedFiles = mountedMaps.flatMap { $0.object("data") }
         let filesInCommand = mountedFiles.filter { file in command.contains { $0.contains(file.key) } }
-        let scripts = filesInCommand.compactMap { $0.value as? String }
+        let scripts = filesInCommand.compactMap { $0.value.string }
         if let subcommand = ImportedText.repeatedClusterCommand(in: command + scripts) {
-            hints["command"] = [
-                "sh", "-c", "while \(ImportedText.placeholder); do redis-cli cluster \(subcommand); done",
-            ]
+            let loop: String = "while \(ImportedText.placeholder); do redis-cli cluster \(subcommand); done"
+            hints["command"] = JSONValue(strings: ["sh", "-c", loop])
         }
         return hints
     }

@@ -1,3 +1,4 @@
+import JSON
 import PodAnalysis
 import RedisCluster
 
@@ -38,7 +39,7 @@ struct ServerTexts {
             for (key, value) in map.object("data") {
                 let names = variables(of: key, in: map)
                 redactor.definedVariables.formUnion(names)
-                if let text = value as? String, !names.isEmpty || mountedMaps.contains(map.name) { texts.insert(text) }
+                if let text = value.string, !names.isEmpty || mountedMaps.contains(map.name) { texts.insert(text) }
             }
         }
         for text in texts {
@@ -81,7 +82,7 @@ struct ServerTexts {
         if object.kind == "ConfigMap" { return clean(configMap: object) }
         guard isOfServers(object) || object.kind == "PersistentVolume" else { return object }
         var object = object
-        object["spec"] = clean(fields: object.object("spec"))
+        object["spec"] = JSONValue(fields: clean(fields: object.object("spec")))
         return object
     }
 
@@ -91,29 +92,35 @@ struct ServerTexts {
     private mutating func clean(fields original: JSONObject) -> JSONObject {
         var fields = original
         for (key, value) in original where key != "env" {
-            if let child = value as? JSONObject {
-                fields[key] = clean(fields: child)
-            } else if let children = value as? [JSONObject] {
-                fields[key] = children.map { clean(fields: $0) }
+            if let child = value.fields {
+                fields[key] = JSONValue(fields: clean(fields: child))
+            } else if let children = value.objects {
+                fields[key] = JSONValue(objects: children.map { clean(fields: $0) })
             }
         }
         let command = original.strings("command")
         // `command` and `args` are redacted together, because an option and its value may be split between them.
         let words = redactor.redact(arguments: command + original.strings("args"))
-        if original["command"] is [String] { fields["command"] = Array(words.prefix(command.count)) }
-        if original["args"] is [String] { fields["args"] = Array(words.dropFirst(command.count)) }
-        if let path = original["path"] as? String { fields["path"] = redactor.redact(path) }
-        if let options = original["mountOptions"] as? [String] {
-            fields["mountOptions"] = options.map { redactor.redact($0) }
+        if original["command"]?.strings != nil {
+            fields["command"] = JSONValue(strings: Array(words.prefix(command.count)))
         }
-        if let variables = original["env"] as? [JSONObject] { fields["env"] = variables.map { clean(variable: $0) } }
+        if original["args"]?.strings != nil {
+            fields["args"] = JSONValue(strings: Array(words.dropFirst(command.count)))
+        }
+        if let path = original["path"]?.string { fields["path"] = .text(redactor.redact(path)) }
+        if let options = original["mountOptions"]?.strings {
+            fields["mountOptions"] = JSONValue(strings: options.map { redactor.redact($0) })
+        }
+        if let variables = original["env"]?.objects {
+            fields["env"] = JSONValue(objects: variables.map { clean(variable: $0) })
+        }
         return fields
     }
 
     private mutating func clean(variable original: JSONObject) -> JSONObject {
-        guard let value = original["value"] as? String else { return original }
+        guard let value = original["value"]?.string else { return original }
         var variable = original
-        variable["value"] = clean(value, ofVariables: [original.string("name")])
+        variable["value"] = .text(clean(value, ofVariables: [original.string("name")]))
         return variable
     }
 
@@ -139,7 +146,7 @@ struct ServerTexts {
     private mutating func clean(configMap map: JSONObject) -> JSONObject? {
         let isMounted = mountedMaps.contains(map.name)
         var data: [String: String] = [:]
-        for (key, value) in map.object("data").compactMapValues({ $0 as? String }) {
+        for (key, value) in map.object("data").compactMapValues(\.string) {
             let names = variables(of: key, in: map)
             if isMounted, Self.isScript(key, value) || Self.isConfiguration(key, value) {
                 data[key] = redactor.redact(value)
@@ -148,7 +155,7 @@ struct ServerTexts {
             }
         }
         guard !data.isEmpty || prefixes[map.name] != nil else { return nil }
-        return map.merging(["data": data]) { _, new in new }
+        return map.merging(["data": JSONValue(fields: data.mapValues(JSONValue.text))]) { _, new in new }
     }
 
     private static func isScript(_ name: String, _ text: String) -> Bool {

@@ -1,6 +1,7 @@
 import Answers
 import ArgumentParser
 import FoundationEssentials
+import JSON
 import Kubernetes
 import ModelFile
 import RedisText

@@ -1,5 +1,5 @@
 import Glibc
-import Reports
+import JSON
 
 /// Buffered standard output, for results only. Incomplete output is an error.
 final class ResultStream: TextOutput {

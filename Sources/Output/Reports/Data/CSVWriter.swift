@@ -1,4 +1,4 @@
-import JSON
+package import JSON
 package import Results
 
 /// Writes rows as CSV (RFC 4180, but with line feeds), a header first; null is an empty field.

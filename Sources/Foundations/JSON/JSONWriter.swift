@@ -1,10 +1,15 @@
-package import JSON
-
 /// Writes a document as JSON (RFC 8259), indented by two spaces, with short lists and rows on one line.
 package struct JSONWriter {
     private let output: any TextOutput
 
     package init(output: any TextOutput) { self.output = output }
+
+    /// The whole document as a string.
+    package static func text(of document: JSONValue) -> String {
+        let buffer: TextBuffer = TextBuffer()
+        JSONWriter(output: buffer).write(document)
+        return buffer.text
+    }
 
     package func write(_ document: JSONValue) {
         write(document, level: 0)
@@ -46,7 +51,7 @@ package struct JSONWriter {
     private func indent(_ level: Int) { output.write(String(repeating: "  ", count: level)) }
 
     /// On one line.
-    static func compact(_ document: JSONValue) -> String {
+    package static func compact(_ document: JSONValue) -> String {
         switch document {
         case .null: "null"
         case .boolean(let value): value ? "true" : "false"
@@ -59,7 +64,7 @@ package struct JSONWriter {
         }
     }
 
-    static func quoted(_ text: String) -> String {
+    package static func quoted(_ text: String) -> String {
         var quoted = "\""
         for scalar in text.unicodeScalars {
             switch scalar {
