@@ -1,4 +1,5 @@
 # Each target works on a fresh Debian with Swift, git and make, and skips work that is already done.
+# `make help` lists the targets, from the comments that begin with ## below and in the included files.
 
 # One build serves every target; Package.swift has the compiler's flags. The program that is installed and packaged is
 # linked from the same objects as the one that is tested.
@@ -9,19 +10,19 @@ BUILT    := .build/$(CONFIGURATION)
 LINKED   := .build/install$(if $(filter debug,$(CONFIGURATION)),-debug)
 REHEARSE := $(LINKED)/rehearse
 LIBRARY  := $(LINKED)/libSlowStorage.so
+RESULTS  := .build/results
+# A prerequisite that builds the program, unless REHEARSE=PATH names another one.
+PROGRAM  := $(if $(filter file,$(origin REHEARSE)),build)
 
-.PHONY: run build test test-slow test-all test-build quick answers soak capacity-checks servers lint python-lint workflow-lint
-.PHONY: bench bench-overview bench-watch
-.PHONY: install uninstall package standalone package-test kubernetes-test api-test sizing-test network-test announcement
-.PHONY: dependencies test-dependencies report-dependencies venv-dependencies package-dependencies system-packages
-.PHONY: lint-dependencies
+##@ Build and install
+.PHONY: run build announcement install uninstall package standalone package-test help
 
-## The overview of the reference deployment: six pods on two workers.
+## run: Build, and show the overview of an example cluster. This is the default.
 run: announcement dependencies
 	@packaging/compile rehearse
 	$(BUILT)/rehearse models/two-nodes-six-pods
 
-## The program as it is installed. It needs only glibc, and runs without Swift or GSL.
+## build: Build .build/install/rehearse, which runs without Swift or GSL.
 build: announcement dependencies
 	@packaging/compile rehearse SlowStorage
 	@if [ $(LINKED)/rehearse -nt $(BUILT)/rehearse ] && [ $(LINKED)/rehearse -nt packaging/link ]; then \
@@ -33,7 +34,7 @@ announcement:
 	@[ -e $(BUILT)/rehearse ] || \
 	echo "The first build downloads swift-argument-parser, and takes about 10 minutes on two cores."
 
-## Installs into, or uninstalls from, $(DESTDIR)$(PREFIX).
+## install: Install under /usr/local, or under PREFIX and DESTDIR.
 PREFIX := /usr/local
 PLACE := $(DESTDIR)$(PREFIX)
 install: $(REHEARSE) $(LIBRARY)
@@ -45,40 +46,42 @@ install: $(REHEARSE) $(LIBRARY)
 $(LINKED)/rehearse $(LIBRARY) &: Package.swift $(shell find Sources -type f)
 	$(MAKE) --no-print-directory build
 
+## uninstall: Remove the installed files.
 uninstall:
 	@if [ -w "$(PLACE)" ]; then as_root=; else as_root=sudo; fi; $$as_root packaging/remove "$(PLACE)"
 
 STANDALONE := .build/standalone/rehearse
 
-## Builds a .deb, a tarball and a wheel in .build/packages. The program is statically linked, and runs on any Linux.
+## package: Build a .deb, a tarball and a wheel in .build/packages.
+# Their program is statically linked, and runs on any Linux.
 package: standalone package-dependencies
 	packaging/packages $(STANDALONE) $(LIBRARY) .build/packages
 
 standalone: build
 	packaging/link --static-glibc $(BUILT) $(STANDALONE)
 
-## Installs each package on a clean Debian, runs a forecast there, and removes the package. Needs root.
+## package-test: Install, try and remove each package on a clean Debian. Needs root.
 package-test: package
 	packaging/test .build/packages
 
-## Applies the advice on a temporary Kubernetes cluster, and checks the promised results. Needs root and micromamba.
-## REHEARSE=PATH tests that program instead of building one, and CASES="hook meet" runs only these cases.
-## A case that has passed with the same program and test files is skipped, unless AGAIN=1.
-kubernetes-test: $(if $(filter file,$(origin REHEARSE)),build)
-	REHEARSE="$(REHEARSE)" Tests/System/Kubernetes/run.sh
+## help: Show this list.
+help:
+	@echo 'Usage: make [TARGET] [VARIABLE=VALUE...]'
+	@awk -F ': ' '/^##@ / { print "\n" substr($$0, 5) } \
+		/^## / { printf "  %-17s%s\n", substr($$1, 4), substr($$0, length($$1) + 3) }' $(MAKEFILE_LIST)
 
-## Tests `apply` with a real API server, kubectl and Helm on loopback. Needs micromamba. CASES selects cases.
-api-test: build test-dependencies
-	Tests/System/Kubernetes/api/run.sh $(REHEARSE) $(CASES)
+##@ Swift tests (ONLY=PATTERN selects tests)
+.PHONY: test quick test-slow test-all test-build answers soak
 
 # Package.swift makes the modules testable already. SwiftPM would compile them all again to do so.
 test_options_release := -c release --disable-testable-imports
 
-## The fast tests, which need no server and no browser. ONLY=PATTERN selects tests.
+## test: Run the fast tests, which need no server and no browser.
 test quick: dependencies
 	swift test $(test_options_$(CONFIGURATION)) $(if $(ONLY),--filter '$(ONLY)')
 
-## The suites that `swift test` skips, or all tests. Each suite gets a process of its own.
+## test-slow: Run the slow suites, each in a process of its own.
+## test-all: Run the fast and the slow suites.
 test-slow test-all: test-build test-dependencies
 	.ci/test $(@:test-%=%) '$(ONLY)'
 
@@ -86,147 +89,19 @@ test-slow test-all: test-build test-dependencies
 test-build: dependencies
 	swift build -c $(CONFIGURATION) --build-tests --explicit-target-dependency-import-check error
 
-## Regenerates the pinned output in Tests/CommandTests/Answers, and docs/schemas. `git diff` shows the changes.
+## answers: Regenerate the pinned answers, the output in the manual, and the schemas.
 answers: test-build
 	REHEARSE_PIN_ANSWERS=1 .ci/test all 'PinnedAnswerTests|SchemaFileTests|SettingListTests'
 
-## Simulates with one seed after another, until one fails or you press Ctrl-C.
+## soak: Simulate with one seed after another, until one fails or you press Ctrl-C.
 soak: dependencies
 	CHECK_EXCLUSIVITY=1 swift build -c release --product rehearse --scratch-path .build/soak
 	.ci/soak
 
-# The first are committed in reports/. The others are written to .build/reports.
-SHIPPED_REPORTS := overview what-if failover capacity live
-OTHER_REPORTS   := advice availability placement timeout restart maintenance storage slow-storage
+##@ Lint
+.PHONY: lint python-lint workflow-lint
 
-## Writes the pages of reports/ and their index. An existing result is rendered without simulating it again.
-## REPORTS="advice timeout" or REPORTS=all adds other reports. REHEARSE=PATH uses that program instead of building one.
-reports: reports/README.md $(addsuffix -report,$(REPORTS:all=$(OTHER_REPORTS)))
-
-.PHONY: reports report-tools $(SHIPPED_REPORTS:%=%-report) $(OTHER_REPORTS:%=%-report)
-$(SHIPPED_REPORTS:%=%-report): %-report: reports/%.html
-$(OTHER_REPORTS:%=%-report): %-report: .build/reports/%.html
-report-tools: $(if $(filter file,$(origin REHEARSE)),build) report-dependencies
-
-# The command for each report.
-# An overview keeps the runs to replay only if it writes a page.
-asks_overview     = models/two-nodes-six-pods --slo 99.95% --report $(RESULTS)/overview.html --quiet
-asks_what-if     := what-if models/two-nodes-six-pods workers=3 storage=local --quiet
-asks_failover    := run models/two-nodes-six-pods --scenario delete-pod --sensitivity --quiet
-asks_advice      := advise models/two-nodes-six-pods --quiet
-asks_availability := availability models/two-nodes-six-pods --slo 99.95% --quiet
-asks_placement   := place models/two-nodes-six-pods
-asks_timeout     := tradeoff models/two-nodes-six-pods --quiet
-asks_restart     := restart models/two-nodes-six-pods --runs 1000 --quiet
-asks_maintenance := maintenance models/two-nodes-six-pods --quiet
-storage_statistics := --statistic probabilities.promoted --statistic 'outage.anySlot p50' \
-                      --statistic 'writesLost mean' --runs 300 --quiet
-asks_storage     := sweep models/two-nodes-six-pods --scenario nfs-stall --vary scenario.servers=all,one \
-                    --vary environment.load=0,60 --vary scenario.for=2s,5s,7s,10s,30s,60s $(storage_statistics)
-asks_slow-storage := sweep models/two-nodes-six-pods --scenario nfs-slow --vary scenario.servers=all,one \
-                    --vary scenario.by=10ms,100ms,300ms,1s,3s,10s --set environment.load=60 $(storage_statistics)
-asks_capacity    := capacity models/two-nodes-six-pods
-
-RESULTS := .build/results
-INDEXED := $(patsubst %,reports/%.json,$(filter-out live,$(SHIPPED_REPORTS)))
-REPORT_RESULTS := $(INDEXED) $(OTHER_REPORTS:%=.build/reports/%.json)
-$(REPORT_RESULTS): %.json:
-	$(MAKE) --no-print-directory report-tools
-	mkdir -p $(RESULTS) $(@D)
-	@# A missed expectation (2) and an undecided one (3) are valid results too.
-	$(REHEARSE) $(asks_$(*F)) -o json > $(RESULTS)/$(@F) || case $$? in 2|3) ;; *) exit 1 ;; esac
-	mv $(RESULTS)/$(@F) $@
-
-$(REPORT_RESULTS:.json=.html): %.html: %.json
-	$(MAKE) --no-print-directory report-tools
-	$(REHEARSE) report $< -o $@
-
-# Replays every committed recording. Writes one result for each set of trials, and one page for all.
-LIVE := $(RESULTS)/live
-reports/live.html:
-	$(MAKE) --no-print-directory report-tools
-	.ci/replay-trials $(REHEARSE) $(LIVE)
-	$(REHEARSE) report $(LIVE)/*.json -o reports/live.md
-	$(REHEARSE) report $(LIVE)/*.json -o $@
-
-# The last line of the index counts the verdicts of live.md.
-reports/README.md: $(SHIPPED_REPORTS:%=reports/%.html)
-	$(MAKE) --no-print-directory report-tools
-	$(REHEARSE) report --index $(INDEXED) -o $@
-	@printf '| [Does the simulation match recordings of real clusters?](live.html) | %s of %s sets of trials on real servers agree with the simulation. | [in Markdown](live.md) |\n' \
-		"$$(grep -c '^\*\*.*Compared with.*: agrees' reports/live.md)" "$$(grep -c '^\*\*.*Compared with' reports/live.md)" >> $@
-
-## Draws the README's pictures with Chromium. PICTURES=capacity selects some. REHEARSE=PATH works as for the reports.
-.PHONY: pictures
-pictures: reports/overview.html report-tools
-	@command -v chromium >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=chromium
-	.ci/pictures $(REHEARSE) $(PICTURES)
-
-## Benchmarks the event kernel against Cimba and SimPy, the cluster model, and the overview.
-bench: bench-overview bench-watch venv-dependencies
-	$(BUILT)/rehearse-bench
-
-## Times the overview of 6 to 300 pods, `availability`, `diff` and a design. AGAINST names another build to compare
-## with. CHART adds a Helm chart, and CASE selects the cases with that word in their name.
-bench-overview: build
-	@packaging/compile rehearse-bench
-	$(BUILT)/rehearse-bench --overview $(REHEARSE) $(AGAINST:%=--against %) $(CHART:%=--chart %) $(CASE:%=--case %)
-
-## Measures the CPU and memory of `watch` with 60 idle servers. Takes five minutes.
-bench-watch: build
-	@command -v redis-server >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=redis-server
-	@packaging/compile rehearse-bench
-	$(BUILT)/rehearse-bench --watch $(REHEARSE)
-
-## Scores the growth forecast on made-up histories. SERIES=FOLDER adds CSV files whose rows have a day and its peak.
-.PHONY: backtest
-backtest: dependencies
-	REHEARSE_SLOW_TESTS=1 BACKTEST_REPORT="$(CURDIR)/.build/backtest.md" BACKTEST_SERIES="$(SERIES)" \
-		swift test $(test_options_$(CONFIGURATION)) --filter BacktestTests
-	@cat .build/backtest.md
-
-## Validates the sizing formulas against the local redis-server (five minutes), and the memory formulas against each
-## server in SERVERS (one minute). SERVERS defaults to the servers that `make servers` has downloaded.
-SERVERS ?= $(wildcard .build/servers/redis-*/bin/redis-server .build/servers/valkey-*/bin/valkey-server)
-capacity-checks: dependencies
-	@packaging/compile measure-capacity SlowStorage
-	mkdir -p $(RESULTS)
-	$(BUILT)/measure-capacity redis-server $(SERVERS) >$(RESULTS)/MeasuredOn.swift
-	mv $(RESULTS)/MeasuredOn.swift Sources/Analysis/Capacity/Checks/MeasuredOn.swift
-
-## Checks the forecasts of `capacity` on this machine's redis-server and on SERVERS from 7.0 on. Needs root and cgroup v1.
-## REHEARSE=PATH tests that program instead of building one, and WORKLOADS=streams runs only that one.
-## WORKLOADS=clusters runs those that need neither cgroups nor an idle machine (four minutes per server).
-sizing-test: $(if $(filter file,$(origin REHEARSE)),build) package-dependencies
-	@command -v redis-server >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=redis-server
-	@command -v tc >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=iproute2
-	python3 -B Tests/System/Sizing/run.py "$(REHEARSE)" redis-server $(filter-out .build/servers/redis-server=6.%,$(SERVERS)) \
-		$(if $(WORKLOADS),--workloads $(WORKLOADS))
-
-## Saves the forecasts of 12 network faults, tries each 8 times on SERVERS or else redis-server, and compares them.
-## Needs root, and takes about 8 minutes per server. Trials are kept in .build/network; delete it to start over.
-## REHEARSE=PATH tests that program instead of building one.
-network-test: $(if $(filter file,$(origin REHEARSE)),build) package-dependencies
-	@for need in redis-server:redis-server ip:iproute2 nft:nftables; do \
-		command -v $${need%:*} >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=$${need#*:} || exit 1; \
-	done
-	nice -n -10 python3 -B Tests/System/Network/trials.py "$(REHEARSE)" .build/network $(or $(SERVERS),redis-server)
-	python3 -B Tests/System/Network/check.py .build/network --rehearse "$(REHEARSE)"
-
-## Causes 13 incidents on each of SERVERS or else redis-server, and checks what `replay` makes of their logs. Needs root,
-## ip and nft, and takes two minutes per server. Logs are kept in .build/logs. REHEARSE=PATH tests that program.
-.PHONY: logs-test
-logs-test: $(if $(filter file,$(origin REHEARSE)),build) package-dependencies
-	nice -n -10 python3 -B Tests/System/Logs/incidents.py .build/logs 1 $(or $(SERVERS),$$(command -v redis-server))
-	python3 -B Tests/System/Logs/check.py "$(REHEARSE)" .build/logs
-
-## Downloads other server versions from conda-forge. Needs micromamba.
-servers:
-	for server in redis-server=6.2 redis-server=7.2 redis-server=7.4 redis-server=8.6 redis-server=8.8 \
-		valkey-server=9.0 valkey-server=9.1; do \
-		micromamba create --yes --quiet --prefix .build/servers/$$server --channel conda-forge $$server || exit 1; \
-	done
-
+## lint: Check Swift, shell, Python and GitHub's workflows.
 lint: python-lint workflow-lint lint-dependencies
 	swift format lint --strict --recursive Package.swift Sources Tests
 	shellcheck .ci/run .ci/test .ci/pictures Tests/AccountingTests/trial.sh Sources/Domain/Runbook/Scripts/*.sh
@@ -234,7 +109,7 @@ lint: python-lint workflow-lint lint-dependencies
 	shellcheck packaging/tree packaging/remove packaging/packages packaging/test packaging/test-tutorial
 	shellcheck --external-sources Tests/System/Kubernetes/*.sh Tests/System/Kubernetes/*/*.sh
 
-## Lints Python files, and Python in here-documents. Installs ruff from PyPI into .build if it is missing.
+# Lints Python files, and Python in here-documents. Installs ruff from PyPI into .build if it is missing.
 RUFF := $(or $(shell command -v ruff),.build/ruff/bin/ruff)
 python-lint: $(RUFF)
 	$(RUFF) check --quiet Sources Tests packaging .ci/warnings
@@ -248,7 +123,7 @@ python-lint: $(RUFF)
 	python3 -m venv .build/ruff
 	.build/ruff/bin/pip install --quiet --disable-pip-version-check 'ruff==0.17.*'
 
-## Lints GitHub's workflows. Installs actionlint into .build if it is missing, which needs micromamba.
+# Lints GitHub's workflows. Installs actionlint into .build if it is missing, which needs micromamba.
 ACTIONLINT := $(or $(shell command -v actionlint),.build/actionlint/bin/actionlint)
 workflow-lint: $(ACTIONLINT) lint-dependencies
 	$(ACTIONLINT) .github/workflows/*.yaml
@@ -256,6 +131,39 @@ workflow-lint: $(ACTIONLINT) lint-dependencies
 .build/actionlint/bin/actionlint:
 	@command -v micromamba >/dev/null || { echo "install actionlint or micromamba, to check the workflows" >&2; exit 1; }
 	micromamba create --yes --quiet --prefix "$(CURDIR)/.build/actionlint" --channel conda-forge actionlint=1.7
+
+##@ Benchmarks
+.PHONY: bench bench-overview bench-watch backtest
+
+## bench: Run the next two, and time the event kernel and the cluster model.
+# The kernel is compared with Cimba and SimPy.
+bench: bench-overview bench-watch venv-dependencies
+	$(BUILT)/rehearse-bench
+
+## bench-overview: Time commands on 6 to 300 pods. AGAINST=PATH compares with another build.
+# CHART adds a Helm chart, and CASE selects the cases with that word in their name.
+bench-overview: build
+	@packaging/compile rehearse-bench
+	$(BUILT)/rehearse-bench --overview $(REHEARSE) $(AGAINST:%=--against %) $(CHART:%=--chart %) $(CASE:%=--case %)
+
+## bench-watch: Measure the CPU and memory of `watch` with 60 idle servers (five minutes).
+bench-watch: build
+	@command -v redis-server >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=redis-server
+	@packaging/compile rehearse-bench
+	$(BUILT)/rehearse-bench --watch $(REHEARSE)
+
+## backtest: Score the growth forecast on made-up histories.
+# SERIES=FOLDER adds CSV files whose rows have a day and its peak.
+backtest: dependencies
+	REHEARSE_SLOW_TESTS=1 BACKTEST_REPORT="$(CURDIR)/.build/backtest.md" BACKTEST_SERIES="$(SERIES)" \
+		swift test $(test_options_$(CONFIGURATION)) --filter BacktestTests
+	@cat .build/backtest.md
+
+include Tests/System/trials.mk .ci/reports.mk
+
+# The targets below install missing Debian packages for the others.
+.PHONY: dependencies test-dependencies lint-dependencies report-dependencies venv-dependencies package-dependencies
+.PHONY: system-packages
 
 dependencies:
 	@pkg-config --exists gsl openssl yaml-0.1 libevent_openssl 2>/dev/null || \

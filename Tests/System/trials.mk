@@ -1,0 +1,57 @@
+# A part of the Makefile. Paths are relative to the top of the repository.
+
+##@ Tests on real servers (REHEARSE=PATH makes a NAME-test use that program instead of building one)
+.PHONY: kubernetes-test api-test capacity-checks sizing-test network-test logs-test servers
+
+## kubernetes-test: Follow the advice on a temporary Kubernetes. Needs root and micromamba.
+# CASES="hook meet" runs only these cases. A case that has passed with the same program and test files is skipped,
+# unless AGAIN=1.
+kubernetes-test: $(PROGRAM)
+	REHEARSE="$(REHEARSE)" Tests/System/Kubernetes/run.sh
+
+## api-test: Test `apply` with a real API server, kubectl and Helm. Needs micromamba.
+# CASES selects cases.
+api-test: $(PROGRAM) test-dependencies
+	Tests/System/Kubernetes/api/run.sh $(REHEARSE) $(CASES)
+
+## capacity-checks: Measure the errors of the sizing formulas, and update MeasuredOn.swift.
+# It uses the local redis-server (five minutes), and for memory each server in SERVERS (one minute).
+# SERVERS defaults to the servers that `make servers` has downloaded.
+SERVERS ?= $(wildcard .build/servers/redis-*/bin/redis-server .build/servers/valkey-*/bin/valkey-server)
+capacity-checks: dependencies
+	@packaging/compile measure-capacity SlowStorage
+	mkdir -p $(RESULTS)
+	$(BUILT)/measure-capacity redis-server $(SERVERS) >$(RESULTS)/MeasuredOn.swift
+	mv $(RESULTS)/MeasuredOn.swift Sources/Analysis/Capacity/Checks/MeasuredOn.swift
+
+## sizing-test: Check the forecasts of `capacity`. Needs root and cgroup v1.
+# It uses the local redis-server, and SERVERS from 7.0 on. WORKLOADS=streams runs only that workload.
+# WORKLOADS=clusters runs those that need neither cgroups nor an idle machine (four minutes per server).
+sizing-test: $(PROGRAM) package-dependencies
+	@command -v redis-server >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=redis-server
+	@command -v tc >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=iproute2
+	python3 -B Tests/System/Sizing/run.py "$(REHEARSE)" redis-server $(filter-out .build/servers/redis-server=6.%,$(SERVERS)) \
+		$(if $(WORKLOADS),--workloads $(WORKLOADS))
+
+## network-test: Check the forecasts of 12 network faults. Needs root.
+# It saves the forecasts first, and tries each fault 8 times on SERVERS or else redis-server (8 minutes per server).
+# Trials are kept in .build/network; delete it to start over.
+network-test: $(PROGRAM) package-dependencies
+	@for need in redis-server:redis-server ip:iproute2 nft:nftables; do \
+		command -v $${need%:*} >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=$${need#*:} || exit 1; \
+	done
+	nice -n -10 python3 -B Tests/System/Network/trials.py "$(REHEARSE)" .build/network $(or $(SERVERS),redis-server)
+	python3 -B Tests/System/Network/check.py .build/network --rehearse "$(REHEARSE)"
+
+## logs-test: Check `replay` on the logs of 13 incidents. Needs root, ip and nft.
+# It causes them on SERVERS or else redis-server (two minutes per server). Logs are kept in .build/logs.
+logs-test: $(PROGRAM) package-dependencies
+	nice -n -10 python3 -B Tests/System/Logs/incidents.py .build/logs 1 $(or $(SERVERS),$$(command -v redis-server))
+	python3 -B Tests/System/Logs/check.py "$(REHEARSE)" .build/logs
+
+## servers: Download other versions of Redis and Valkey. Needs micromamba.
+servers:
+	for server in redis-server=6.2 redis-server=7.2 redis-server=7.4 redis-server=8.6 redis-server=8.8 \
+		valkey-server=9.0 valkey-server=9.1; do \
+		micromamba create --yes --quiet --prefix .build/servers/$$server --channel conda-forge $$server || exit 1; \
+	done
