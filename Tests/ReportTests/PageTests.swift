@@ -182,8 +182,9 @@ struct PageTests {
     @Test("An index has one line for each answer")
     func index() throws {
         let text = ReportIndex([try Samples.forecast(), try Samples.result(Samples.replay, name: "a/live run.json")])
-            .text
-        #expect(text.contains("| [What of small?](result.html) | Write downtime is 7.00 s"))
+            .text { $0 != "live-run.md" }
+        #expect(text.contains("| [What of small?](result.md) | Write downtime is 7.00 s"))
+        #expect(text.contains("| [HTML](result.html), [JSON](result.json) |"))
         #expect(text.contains("(live-run.html) | Compared with 1 recording"))
     }
 }

@@ -39,7 +39,7 @@ struct ReportCommand: ParsableCommand {
 
     @Flag(
         help:
-            "Write a Markdown index, with a one-line answer and a link to NAME.html for each NAME.json.")
+            "Write a Markdown index, with a one-line answer and a link to NAME.md or NAME.html for each NAME.json.")
     var index = false
 
     func validate() throws {
@@ -53,12 +53,19 @@ struct ReportCommand: ParsableCommand {
     func run() throws {
         let files = try results.map(ReportCommand.read)
         if index {
-            try writeText(ReportIndex(files).text)
+            try writeText(ReportIndex(files).text(exists: isBesideIndex))
         } else if let output {
             try ReportWriter(path: output, withoutFigures: noFigures).write(files)
         } else {
             try writeText(MarkdownPage(ReportBuilder.reports(of: files)).text)
         }
+    }
+
+    /// An index on standard output is taken to belong beside the first result.
+    private func isBesideIndex(_ name: String) -> Bool {
+        let path: String = output ?? results[0]
+        let folder: Substring = path.lastIndex(of: "/").map { path[...$0] } ?? ""
+        return access("\(folder)\(name)", F_OK) == 0
     }
 
     private func writeText(_ text: String) throws {

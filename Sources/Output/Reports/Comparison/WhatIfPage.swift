@@ -16,16 +16,32 @@ struct WhatIfPage {
             version: result.version, roles: result.roles, command: result.command, seed: result.seed,
             replications: result.replications, provenance: result.basis.provenance(command: result.command)
         ).fill(&report)
-        report.sections = comparisons.compactMap(room == .file ? otherFigures : allFigures)
+        report.sections = room == .file ? fileSections : comparisons.map { figures($0, titled: "All figures") }
         return report.headed(by: dashboard, in: room)
     }
 
-    private func allFigures(_ notes: ComparisonNotes) -> Report.Section? {
-        let table = notes.table.table(of: room == .narrow ? notes.table.mainRows : notes.table.allRows)
+    /// Markdown has no dashboard, so it needs the gate and the main figures as sections.
+    private var fileSections: [Report.Section] {
+        var sections: [Report.Section] = []
+        if let conditions = result.gate?.conditions, !conditions.isEmpty {
+            let lines: [String] = conditions.map {
+                "\($0.verdict.rawValue.uppercased()) \($0.id): \($0.found) (allowed: \($0.allowed))"
+            }
+            sections.append(Report.Section("Gate", [.list(lines)]).onDashboard())
+        }
+        for notes in comparisons {
+            sections.append(figures(notes, titled: "Main figures").onDashboard())
+            if let others = otherFigures(notes) { sections.append(others) }
+        }
+        return sections
+    }
+
+    private func figures(_ notes: ComparisonNotes, titled title: String) -> Report.Section {
+        let table = notes.table.table(of: room == .wide ? notes.table.allRows : notes.table.mainRows)
         var blocks: [Report.Block] = notes.changes.isEmpty ? [] : [.list(notes.changes)]
         if !table.rows.isEmpty { blocks.append(.table(table)) }
         blocks += remarks(notes).map { .paragraph($0) }
-        return Report.Section("All figures of \(notes.clusters[0].name)", blocks, isPlain: true)
+        return Report.Section("\(title) of \(notes.clusters[0].name)", blocks, isPlain: true)
     }
 
     /// The rows that the dashboard leaves out; nil if it has all.

@@ -1,12 +1,41 @@
 import Wording
 
 /// Renders reports as GitHub Markdown, with the same text and tables. A chart is shown as its numbers.
+/// Long tables and scripts are folded, so that the answer stays in view.
 package struct MarkdownPage {
     private let reports: [Report]
 
     package init(_ reports: [Report]) { self.reports = reports }
 
-    package var text: String { reports.map(MarkdownPage.text).joined(separator: "\n") }
+    /// The most rows or lines that are shown without a fold.
+    private static let maxTableRows: Int = 24
+    private static let maxChartRows: Int = 12
+    private static let maxCodeLines: Int = 15
+
+    /// Several reports get a common summary, and each is folded under its title.
+    package var text: String {
+        guard reports.count > 1 else { return reports.map(Self.text).joined() }
+        let folds: [String] = reports.flatMap { Self.folded([Self.text(of: $0)], under: $0.title) }
+        return (summary + folds).joined(separator: "\n\n") + "\n"
+    }
+
+    private var summary: [String] {
+        let sets: [RecordingSet] = reports.compactMap(\.recordings)
+        let statuses: [String] = reports.map { HTMLArticle(report: $0, number: 1).tone.label }
+        guard sets.count == reports.count else {
+            let rows: [[String]] = zip(statuses, reports).map { [$0, $1.title, $1.answer.first ?? ""] }
+            let answers: Report.Table = .init(header: ["status", "result", "answer"], rows: rows, left: [0, 1, 2])
+            return ["# \(reports.count) results", Self.table(answers)]
+        }
+        let header: [String] = ["status", "recordings", "stage", "measured / replayed"]
+        let rows: [[String]] = zip(statuses, sets.map(\.row)).map { [$0, $1.label, $1.detail, $1.value] }
+        return [
+            "# The simulation compared with real clusters",
+            "Each row has the median time from the fault to one stage. OK means that the simulation agrees with the "
+                + "recordings. The reports below have all stages.",
+            Self.table(Report.Table(header: header, rows: rows, left: [0, 1, 2])),
+        ]
+    }
 
     private static func text(of report: Report) -> String {
         var parts = ["# \(escaped(report.title))"]
@@ -16,7 +45,7 @@ package struct MarkdownPage {
             parts.append(index == 0 ? "**\(escaped(statement))**" : escaped(statement))
         }
         if let caption = report.caption { parts.append(escaped(caption)) }
-        parts += report.body.flatMap(MarkdownPage.parts)
+        parts += report.body.flatMap { foldedParts(of: $0) }
         if !report.reproduction.isEmpty {
             parts.append("## Reproduce")
             parts.append(
@@ -25,11 +54,47 @@ package struct MarkdownPage {
                 }.joined(separator: "\n"))
         }
         if !report.assumptions.isEmpty {
-            parts += ["## Assumptions", "Estimates are listed first.", table(AssumptionTable.of(report.assumptions))]
+            parts += ["## Assumptions", "Estimates are listed first."]
+            parts += foldedParts(of: AssumptionTable.of(report.assumptions), above: maxTableRows)
         }
         if !report.notModelled.isEmpty { parts += ["## Limitations", list(report.notModelled)] }
         if !report.validation.isEmpty { parts += ["## Validation", list(report.validation)] }
         return parts.joined(separator: "\n\n") + "\n"
+    }
+
+    private static func foldedParts(of section: Report.Section) -> [String] {
+        var result: [String] = section.heading.isEmpty ? [] : ["## \(escaped(section.heading))"]
+        var shownNumbers: [Report.Table] = []
+        for block in section.blocks {
+            switch block {
+            case .code(let lines) where lines.count > maxCodeLines:
+                result += folded(parts(of: block), under: "Show \(lines.count) lines")
+            case .table(let rows):
+                result += foldedParts(of: rows, above: maxTableRows)
+            case .figure(let figure):
+                guard let numbers = figure.numbers, !shownNumbers.contains(numbers) else {
+                    result += parts(of: block)
+                    continue
+                }
+                shownNumbers.append(numbers)
+                if figure.title != section.heading { result.append("### \(escaped(figure.title))") }
+                result += [escaped(figure.description)] + foldedParts(of: numbers, above: maxChartRows)
+            default:
+                result += parts(of: block)
+            }
+        }
+        return result
+    }
+
+    private static func foldedParts(of numbers: Report.Table, above maxRows: Int) -> [String] {
+        guard numbers.rows.count > maxRows else { return [table(numbers)] }
+        return folded([table(numbers)], under: "Show \(numbers.rows.count) rows")
+    }
+
+    /// The summary is HTML. It must stay on one line, because Markdown resumes after a blank one.
+    private static func folded(_ parts: [String], under summary: String) -> [String] {
+        let line: String = summary.split(whereSeparator: \.isNewline).joined(separator: " ")
+        return ["<details><summary>\(Markup.escaped(line))</summary>"] + parts + ["</details>"]
     }
 
     /// The section's Markdown blocks, to be joined with blank lines.
@@ -52,7 +117,7 @@ package struct MarkdownPage {
         case .code(let lines): [MarkdownText.block(lines).joined(separator: "\n")]
         case .table(let rows): [table(rows)]
         case .figure(let figure):
-            ["### \(escaped(figure.title))", escaped(figure.description)] + (figure.numbers.map { [table($0)] } ?? [])
+            ["> Chart in the HTML report: \(escaped(figure.title)). \(escaped(figure.description))"]
         }
     }
 

@@ -6,24 +6,28 @@ package struct ReportIndex {
 
     package init(_ results: [ResultFile]) { self.results = results }
 
-    package var text: String {
+    /// - Parameter exists: whether a file of that name is beside the index. A question links to its report in Markdown
+    ///   if there is one, because GitHub shows HTML as source code.
+    package func text(exists: (String) -> Bool) -> String {
         let reports = ReportBuilder.reports(of: results)
         let rows = zip(results, reports).map { result, report in
             let name = ReportIndex.stem(result.name)
             let title = MarkdownText.escaped(report.question ?? report.title)
-            return "| [\(title)](\(name).html) | \(MarkdownText.escaped(report.answer.first ?? "")) | "
-                + "[\(name).json](\(name).json) |"
+            let answer: String = MarkdownText.escaped(report.answer.first ?? "")
+            let json: String = "[JSON](\(name).json)"
+            guard exists("\(name).md") else { return "| [\(title)](\(name).html) | \(answer) | \(json) |" }
+            let html: String = exists("\(name).html") ? "[HTML](\(name).html), " : ""
+            return "| [\(title)](\(name).md) | \(answer) | \(html)\(json) |"
         }
         return """
             # Reports
 
             \(subject)
+            It also lists the command that reproduces it, the assumptions, the limitations and the validation.
 
-            Each page has the question, the answer with its interval, and charts. It also lists the command that
-            reproduces it, the assumptions, the limitations and the validation. The pages are self-contained:
-            open them in any browser. The pages and this list are generated from the JSON results in this folder.
+            The HTML pages have charts. Each is a single file: download it, and open it in any browser.
 
-            | Question | Answer | Result |
+            | Question | Answer | Other formats |
             | --- | --- | --- |
             \(rows.joined(separator: "\n"))
 
