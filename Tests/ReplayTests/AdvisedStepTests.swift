@@ -19,7 +19,7 @@ import Testing
 @Suite(.slow)
 struct AdvisedStepTests {
     /// A cluster, an event on it, and the replay's conclusions.
-    private struct Trial {
+    private struct Trial: Equatable {
         /// The steps whose patch is read back into the model.
         var steps: Set<Proposal.Kind> = []
         var overrides: [String] = []
@@ -66,6 +66,11 @@ struct AdvisedStepTests {
         }
     }
 
+    /// One kind for each trial. The seeds are fixed, so the other kinds would repeat the same runs.
+    private static let distinctKinds: [Proposal.Kind] = Proposal.Kind.allCases.filter { kind in
+        kind == Proposal.Kind.allCases.first { trial(of: $0) == trial(of: kind) }
+    }
+
     private static func advisedModel(_ trial: Trial) throws -> SystemModel {
         let folder = try ScratchModel(copyOf: "three-shards")
         defer { withExtendedLifetime(folder) {} }
@@ -83,7 +88,7 @@ struct AdvisedStepTests {
 
     @Test(
         "A recording of a cluster with an advised step is replayed without a disagreement",
-        arguments: Proposal.Kind.allCases)
+        arguments: distinctKinds)
     func advisedStep(kind: Proposal.Kind) throws {
         let trial = Self.trial(of: kind)
         let model = try Self.advisedModel(trial)
