@@ -1,6 +1,6 @@
 /// The one set of settings with which a library copes with crashes, hangs and rollouts.
 ///
-/// The code is that of the writers in Tests/Kubernetes/clients, which a test compares it with.
+/// The code is that of the writers in Tests/System/Kubernetes/clients, which a test compares it with.
 package struct ClientAdvice: Sendable, Equatable {
     package let language: String
     package let code: String

@@ -4,7 +4,7 @@ import Glibc
 ///
 /// The unit is the time to read one request from a socket and to write its reply. A measurement of a cluster gives the
 /// length of that unit, and these ratios are taken to be the same everywhere. Each is the median of what
-/// `Tests/Sizing/event_loop_costs.py` measures with Redis 7.2, Redis 8.8 and Valkey 9.1.
+/// `Tests/System/Sizing/event_loop_costs.py` measures with Redis 7.2, Redis 8.8 and Valkey 9.1.
 package enum EventLoopCosts {
     /// One turn of the loop: waking up, polling the sockets, and the work before it sleeps again. This is its cost
     /// after 100 µs of idle time, as on a server at about a tenth of its throughput.
@@ -31,7 +31,7 @@ package enum EventLoopCosts {
     /// A server reads at most this many bytes from a client in one turn (server.h, PROTO_IOBUF_LEN).
     package static let bytesPerRead = 16_384.0
 
-    // `Tests/Sizing/connection_costs.py` measures the next four, with Redis 7.2, Redis 8.8 and Valkey 9.0.
+    // `Tests/System/Sizing/connection_costs.py` measures the next four, with Redis 7.2, Redis 8.8 and Valkey 9.0.
 
     /// Accepting and closing a connection, including one turn and the read that finds it closed.
     package static let connection: Double = 4.6

@@ -6,7 +6,7 @@ package struct ThreadCheck: Sendable {
     package struct Reading: Sendable {
         /// Reads and writes per second of the whole cluster.
         package let requests: Double
-        /// Those of the busiest master.
+        /// Reads and writes per second of the busiest master.
         package let ofMaster: Double
         /// In cores.
         package let modelled: Double

@@ -227,7 +227,7 @@ struct LogReport {
                 + "\(Phrase.duration(Double(abs(offset)) * 1e6)) "
                 + "\(offset > 0 ? "ahead" : "behind"). The times here are corrected."
         }
-        if logs.hasMixedLines { notes.append("The servers' lines can't be told apart: use kubectl logs --prefix.") }
+        if logs.hasMixedLines { notes.append("The lines don't name their servers: use kubectl logs --prefix.") }
         if let time = request.scanner.droppedUntil {
             notes.append(
                 "The logs have too many events, so those until \(date(time)) were left out. Pass that part alone.")
