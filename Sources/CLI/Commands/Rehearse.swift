@@ -113,6 +113,10 @@ package enum Program {
             try refuseUnknownCommand(commandLine)
             if commandLine.first == "help" { try refuseUnknownCommand(Array(commandLine.dropFirst())) }
             var command = try Rehearse.parseAsRoot(commandLine)
+            if let subject = helpSubject(of: commandLine, parsedAs: command) {
+                print(answer: try CommandHelp(of: subject, width: min(Console.width, 80)).text)
+                return 0
+            }
             IgnoredOptions.warn(about: Array(commandLine.dropFirst()), of: command)
             try command.run()
             return 0
@@ -127,6 +131,14 @@ package enum Program {
             Console.error("\(error)")
             return status
         }
+    }
+
+    /// The command whose help is asked for, if any. The parser returns its own command `help` for `--help` too.
+    private static func helpSubject(
+        of commandLine: [String], parsedAs command: any ParsableCommand
+    ) -> (any ParsableCommand.Type)? {
+        guard type(of: command)._commandName == "help", !commandLine.contains("--help-hidden") else { return nil }
+        return commandLine.compactMap(Rehearse.command(named:)).first
     }
 
     private static func print(answer: String) {

@@ -11,16 +11,16 @@ struct ApplyCommand: ParsableCommand {
         abstract: "Carry out the plan that --patch has written, or undo it.",
         discussion: """
             EXAMPLES
-              rehearse apply fix --dry-run
-              rehearse apply fix
-              rehearse apply fix --undo
+              rehearse apply fix --dry-run  # check the plan, and change nothing
+              rehearse apply fix            # carry it out, or resume it
+              rehearse apply fix --undo     # restore the state from before the plan
 
             This is the only command that changes your cluster. It checks the cluster, shows the steps, and asks. \
-            If it is interrupted, run it again.
+            If it is interrupted, run it again. Without --context, it uses the plan's context, or else the current one.
 
             The exit status is 0 if all steps ran and no loss was found, 1 if it refused or stopped, and 3 if all \
             steps ran but data may be lost or the plan's forecast may not hold. The last lines say what was \
-            compared. A wait without progress ends after WAIT_SECONDS (600). See rehearse man apply.
+            compared. A wait without progress ends after WAIT_SECONDS (600).
             """)
 
     @Argument(help: ArgumentHelp("The folder that --patch has written.", valueName: "folder"), completion: .directory)
@@ -44,7 +44,10 @@ struct ApplyCommand: ParsableCommand {
     @Flag(help: "Leave out the closing forecast.")
     var noForecast = false
 
-    @OptionGroup(title: "Kubernetes") var kubectl: KubectlArguments
+    @Option(name: [.short, .long], help: ArgumentHelp("The namespace, if the plan has none.", valueName: "name"))
+    var namespace: String?
+
+    @OptionGroup var target: KubeconfigOptions
     @OptionGroup(title: "Servers without Kubernetes") var connection: ConnectionArguments
 
     func run() throws {
@@ -72,6 +75,17 @@ struct ApplyCommand: ParsableCommand {
         }
     }
 
+    private var kubectlOptions: KubectlOptions {
+        var options = KubectlOptions()
+        options.namespace = namespace
+        options.context = target.context
+        options.kubeconfig = target.kubeconfig
+        options.cluster = target.cluster
+        options.user = target.asUser
+        options.groups = target.asGroup
+        return options
+    }
+
     /// Combines the command line with the environment variables WAIT_SECONDS, REDIRECT_SECONDS and CLI_OPTIONS.
     private func request() throws -> ApplyRequest {
         var request = ApplyRequest(folder: folder)
@@ -80,7 +94,7 @@ struct ApplyCommand: ParsableCommand {
         request.isUndo = undo
         request.isRecovery = recover
         request.forecasts = !noForecast
-        request.kubectl = kubectl.options
+        request.kubectl = kubectlOptions
         request.accepted = accept
         request.variables = ProcessInfo.processInfo.environment.filter { !$0.value.isEmpty }
         if let text = request.variables["WAIT_SECONDS"] {
@@ -110,38 +124,6 @@ struct ApplyCommand: ParsableCommand {
         access.passwordFile = nil
         request.clientOptions = access.arguments
         return request
-    }
-}
-
-/// The options that `apply` passes on to kubectl.
-struct KubectlArguments: ParsableArguments {
-    @Option(name: [.short, .long], help: ArgumentHelp("The namespace, if the plan has none.", valueName: "name"))
-    var namespace: String?
-
-    @Option(help: ArgumentHelp("The context. (default: the plan's, or else the current one)", valueName: "name"))
-    var context: String?
-
-    @Option(help: ArgumentHelp("The kubeconfig file.", valueName: "file"))
-    var kubeconfig: String?
-
-    @Option(help: ArgumentHelp("The kubeconfig cluster.", valueName: "name"))
-    var cluster: String?
-
-    @Option(name: .customLong("as"), help: ArgumentHelp("The user to impersonate.", valueName: "name"))
-    var asUser: String?
-
-    @Option(help: ArgumentHelp("A group to impersonate. Repeatable.", valueName: "name"))
-    var asGroup: [String] = []
-
-    var options: KubectlOptions {
-        var options = KubectlOptions()
-        options.namespace = namespace
-        options.context = context
-        options.kubeconfig = kubeconfig
-        options.cluster = cluster
-        options.user = asUser
-        options.groups = asGroup
-        return options
     }
 }
 

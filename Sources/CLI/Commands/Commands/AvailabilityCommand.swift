@@ -13,14 +13,15 @@ struct AvailabilityCommand: ParsableCommand {
         abstract:
             "Forecast a year: exposure to fatal failures, downtime by cause, and the chance of meeting an SLO.",
         discussion: """
-            Only masters vote, and nothing moves a master back after a failover, so a cluster that is safe today rarely
-            stays safe. This command simulates years of failures, worker upgrades and rolling restarts.
-            Rates have published defaults; set your own under environment.rates, or use the counts from rehearse watch.
-
+            EXAMPLES
               rehearse availability my.yaml --slo 99.95%
               rehearse availability my.yaml --set environment.rates.workerUpgrade=1/month
               rehearse availability my.yaml --fail-on availability:99.95% --no-advice
               rehearse availability my.yaml --patch fix
+
+            Only masters vote, and nothing moves a master back after a failover, so a cluster that is safe today rarely
+            stays safe. This command simulates years of failures, worker upgrades and rolling restarts.
+            Rates have published defaults; set your own under environment.rates, or use the counts from rehearse watch.
             """.reflowed)
 
     @OptionGroup var options: StudyArguments<GateFormats>

@@ -15,15 +15,14 @@ struct CapacityCommand: ParsableCommand {
         abstract: "Size a cluster for its workload and find its limits.",
         discussion: """
             EXAMPLES
-              rehearse capacity cluster.yaml --set demand.keys=40M
-              rehearse capacity --set data=50GB --set traffic=200k
+              # Find out what to order for the next year, and write a report
+              rehearse capacity models/growing-shop --in 12months --report capacity.html
+              # Measure the workload on a live cluster
+              rehearse capacity cluster.yaml --from 10.0.0.7:6379
+              # State the workload yourself
+              rehearse capacity cluster.yaml --set data=50GB --set traffic=200k
+              # Design a new cluster that survives the loss of a zone
               rehearse capacity --set demand.keys=40M --goal lose-zone:15s --patch new
-              rehearse capacity models/two-nodes-six-pods
-              rehearse capacity models/two-nodes-six-pods --set demand.keys=2M --set demand.writes=5k
-              rehearse capacity models/two-nodes-six-pods --demand black-friday.yaml -o markdown
-              rehearse capacity models/two-nodes-six-pods --report capacity.html
-              rehearse capacity models/two-nodes-six-pods --from 10.0.0.7:6379
-              rehearse capacity models/two-nodes-six-pods --in 12months --set demand.growth=5%/month
 
             Sizes memory, CPU, volumes, shards and workers, and shows when each reaches its limit. The workload (keys,
             sizes, reads, writes and growth) comes from MODEL/demand.yaml or --demand. Use --set demand.PATH to change
@@ -68,7 +67,7 @@ struct CapacityCommand: ParsableCommand {
         help: ArgumentHelp(
             "Find the cheapest new cluster that meets these --fail-on conditions, such as "
                 + "lose-zone:15s,availability:99.95%. With a model, find the smallest change that meets them. "
-                + "See rehearse man design.",
+                + "See rehearse man capacity.",
             valueName: "conditions"))
     var goal: String?
 

@@ -25,9 +25,12 @@ struct CompareCommand: ParsableCommand {
         abstract: "Compare a fault on a live cluster with its forecast.",
         discussion: """
             EXAMPLES
+              # Compare the deletion of a master's pod, through port forwards
               kubectl rehearse compare -n staging --report drill.html
+              # Connect to the servers directly
               rehearse compare 10.0.0.7:6379
-              rehearse compare 10.0.0.7:6379 my-cluster --scenario freeze-master --report live.html
+              # Use your own model, and another fault
+              rehearse compare 10.0.0.7:6379 my-cluster --scenario freeze-master
 
             Prints a forecast and the command that injects the fault, and records the cluster. You run that command in
             another terminal: Rehearse sends only read-only commands. The recording ends when the scenario's last fault
@@ -86,7 +89,7 @@ struct CompareCommand: ParsableCommand {
             "The label selector of the pods, if the namespace has several clusters.", valueName: "selector"))
     var kubernetes: String?
 
-    @OptionGroup(title: "Port forwards") var forwarding: ForwardOptions
+    @OptionGroup var forwarding: ForwardOptions
 
     /// With port forwards, the first argument belongs to the model, and the namespace needs no chart.
     private var modelOptions: ModelOptions {

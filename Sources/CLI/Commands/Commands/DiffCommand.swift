@@ -14,17 +14,18 @@ struct DiffCommand: ParsableCommand {
         abstract: "Compare two versions of a cluster's files and show what gets worse or better.",
         usage: "rehearse diff <old> <new> [--on <file> ...] [<options>]",
         discussion: """
-            Shows what merging costs, and then the findings, events, sizes and the year that change, as a table in a
-            terminal, and otherwise as Markdown for a pull request. -o wide lists each changed field.
-            With --on, both versions of the manifests are applied to a dump of the running cluster, and
-            --patch writes a plan that makes the change safely. With --chart, OLD and NEW are values files.
-
+            EXAMPLES
               rehearse diff main.yaml pr.yaml --on dump.yaml --on nodes.txt --fail-on worse
               rehearse diff --chart charts/redis old-values.yaml new-values.yaml --on dump.yaml --on nodes.txt
               rehearse diff dump.yaml pr.yaml --on nodes.txt     # can't see deleted objects
               rehearse diff before/ after/
               rehearse diff cluster.yaml fix                     # a folder written by --patch
               rehearse main.yaml -o json > main.json && rehearse diff main.json mine.yaml
+
+            Shows what merging costs, and then the findings, events, sizes and the year that change, as a table in a
+            terminal, and otherwise as Markdown for a pull request. -o wide lists each changed field.
+            With --on, both versions of the manifests are applied to a dump of the running cluster, and
+            --patch writes a plan that makes the change safely. With --chart, OLD and NEW are values files.
             """.reflowed)
 
     @OptionGroup var options: StudyArguments<GateFormats>

@@ -77,7 +77,7 @@ struct ImportCommand: ParsableCommand {
 
     @OptionGroup var connection: ConnectionArguments
 
-    @OptionGroup(title: "Port forwards") var forwarding: ForwardOptions
+    @OptionGroup var forwarding: ForwardOptions
 
     @OptionGroup var history: HistoryOptions
 

@@ -14,6 +14,7 @@ struct LabCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "lab",
         abstract: "Run a scenario on real local clusters and record it.",
+        usage: "rehearse lab [<model>] <scenario> [<options>] [-- <command> ...]",
         discussion: """
             EXAMPLES
               nice -n -10 rehearse lab kill-master --trials 3 --jobs 2 -o lab

@@ -9,13 +9,13 @@ struct ManCommand: ParsableCommand {
         commandName: "man",
         abstract: "Show the manual for a command, or a guide.",
         discussion: """
-            In a terminal, the page opens in man. Otherwise, its roff source is printed.
-
             EXAMPLES
               rehearse man                            # all commands
               rehearse man run                        # one command
               rehearse man models                     # the guide to input files
               rehearse man --into ~/.local/share/man  # install the pages for man
+
+            In a terminal, the page opens in man. Otherwise, its roff source is printed.
             """.reflowed)
 
     @Argument(
@@ -43,7 +43,8 @@ struct ManCommand: ParsableCommand {
     private func page(of manual: Manual) throws -> Manual.Page {
         guard let topic else { return manual.overview }
         if let page = try manual.page(on: topic) { return page }
-        let hint = Suggestion.nearest(to: topic, among: Manual.topics).map { "did you mean \"\($0)\"?" }
+        let names: [String] = Manual.topics + Guide.aliases.keys.sorted()
+        let hint = Suggestion.nearest(to: topic, among: names).map { "did you mean \"\($0)\"?" }
         throw ValidationError("no manual page for \"\(topic)\"; \(hint ?? "rehearse man --help lists the pages")")
     }
 }

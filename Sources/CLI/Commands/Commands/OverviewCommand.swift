@@ -11,14 +11,18 @@ struct OverviewCommand: ParsableCommand {
         commandName: "overview",
         abstract: "Show which failures stop writes, for how long, and the fixes.",
         discussion: """
+            EXAMPLES
+              # Show every failure of a cluster, from a dump and its roles
+              rehearse cluster.yaml nodes.txt
+              # Write a report that includes a year's availability
+              rehearse cluster.yaml nodes.txt --slo 99.95% --report cluster.html
+              # Fail in CI if a lost worker or a drain stops writes for too long
+              rehearse cluster.yaml nodes.txt --fail-on lose-worker,drain:5s
+              # Write the fixes to a folder
+              rehearse cluster.yaml nodes.txt --patch fix
+
             This is the default command. It prints the events that need attention, and a plan. With --fail-on, the exit
             status is 2 if the cluster does not survive an event, and 3 if the input is not enough to decide.
-
-              rehearse cluster.yaml nodes.txt
-              rehearse cluster.yaml nodes.txt --slo 99.95% --report cluster.html
-              rehearse cluster.yaml nodes.txt --fail-on lose-worker,drain:5s
-              rehearse cluster.yaml nodes.txt --fail-on clients:5s --client lettuce-advised
-              rehearse cluster.yaml nodes.txt --patch fix
             """.reflowed + "\n\nThe IDs of the events, for --fail-on, --goal and --accept:\n" + Gate.eventList)
 
     @OptionGroup var options: StudyArguments<GateFormats>

@@ -38,7 +38,7 @@ struct PlaceCommand: ParsableCommand {
             "A file of Kubernetes objects instead of a model; - is standard input.", valueName: "objects"))
     var file: String?
 
-    @OptionGroup var chart: ChartOptions
+    @OptionGroup(title: "Input") var chart: ChartOptions
 
     @Option(help: ChartOptions.valuesHelp, completion: .file())
     var values: [String] = []

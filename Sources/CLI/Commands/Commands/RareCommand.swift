@@ -55,7 +55,7 @@ struct RareCommand: ParsableCommand {
 
     @OptionGroup var progress: QuietOption
 
-    @OptionGroup var sharing: PartOptions
+    @OptionGroup(title: "Several hosts") var sharing: PartOptions
 
     @Option(help: ArgumentHelp("With --part: save the part in this file, and resume from it.", valueName: "file"))
     var resume: String?

@@ -60,7 +60,7 @@ struct RecordCommand: ParsableCommand {
 
     @OptionGroup var connection: ConnectionArguments
 
-    @OptionGroup(title: "Port forwards") var forwarding: ForwardOptions
+    @OptionGroup var forwarding: ForwardOptions
 
     func validate() throws {
         if let duration, duration.nanoseconds <= 0 { throw ValidationError("--duration must be greater than zero") }

@@ -12,15 +12,19 @@ struct ReplayCommand: ParsableCommand {
         commandName: "replay",
         abstract: "Explain incidents from logs, or check recordings.",
         discussion: """
+            EXAMPLES
+              # Explain an incident from saved logs, or from those of the pods
+              rehearse replay *.log cluster.yaml nodes.txt
+              kubectl rehearse replay -n NAMESPACE --since 12h
+              # Compare a recording with the simulation
+              rehearse replay kill.jsonl
+
             Simulates each recording's topology, configuration and faults many times, with the latencies from a model's
             environment. The simulation is observed in the same way as the real cluster, and the events and their timing
             are compared. If the model differs from the recorded cluster, the differences are listed first.
 
             Given the servers' logs, it lists their incidents and explains the worst. CLUSTER NODES, a dump and kubectl
-            get events add names, causes and the best fix. See rehearse man incidents.
-
-              rehearse replay *.log cluster.yaml nodes.txt
-              kubectl rehearse replay -n NAMESPACE --since 12h
+            get events add names, causes and the best fix. See rehearse man compare.
 
             EXIT STATUS
               0    the recordings match the simulation
@@ -171,7 +175,7 @@ extension RecordingError {
     fileprivate var diagnostic: String {
         guard let line else { return description }
         return "\(file):\(line):1: \(what): this is not a line of a recording; use a file from rehearse record or "
-            + "rehearse lab (see `rehearse man recordings` for the format)"
+            + "rehearse lab (see `rehearse man formats` for the format)"
     }
 }
 

@@ -13,9 +13,12 @@ struct RunCommand: ParsableCommand {
         abstract: "Simulate a scenario and forecast its outcome.",
         discussion: """
             EXAMPLES
-              rehearse run models/two-nodes-six-pods --scenario delete-pod
-              rehearse run models/six-processes --scenario kill-and-return --set scenario.after=6s
-              rehearse run models/two-nodes-six-pods --scenario delete-pod --sensitivity --report failover.html
+              # Forecast the failover after a pod is deleted, and write a report
+              rehearse run models/two-nodes-six-pods delete-pod --report failover.html
+              # Change a parameter of the scenario
+              rehearse run models/six-processes kill-and-return --set scenario.after=6s
+              # Find the estimates that affect the result most
+              rehearse run models/two-nodes-six-pods delete-pod --sensitivity
 
             Shows the events that follow the fault, with their timing and probability. The same model, scenario and seed
             always produce the same output, regardless of --jobs. -o wide adds all stages, and the commands of the fix.

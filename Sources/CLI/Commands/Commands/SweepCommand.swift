@@ -13,10 +13,11 @@ struct SweepCommand: ParsableCommand {
         commandName: "sweep",
         abstract: "Compare a scenario across values of one or more settings.",
         discussion: """
-            rehearse sweep models/six-processes --scenario kill-master --vary cluster-node-timeout=2000,5000,15000
-            rehearse sweep models/six-processes --scenario kill-and-return --vary scenario.after=1s..16s:*2 \\
-              --vary cluster-node-timeout=2000..6000:2000 --statistic 'P(promoted)'
-            rehearse sweep experiment.yaml --resume results.jsonl
+            EXAMPLES
+              rehearse sweep models/six-processes --scenario kill-master --vary cluster-node-timeout=2000,5000,15000
+              rehearse sweep models/six-processes --scenario kill-and-return --vary scenario.after=1s..16s:*2 \\
+                --vary cluster-node-timeout=2000..6000:2000 --statistic 'P(promoted)'
+              rehearse sweep experiment.yaml --resume results.jsonl
 
             Every alternative uses the same random numbers, so its difference from the first one (or from --baseline) is
             paired and has its own 95 % confidence interval.
@@ -42,7 +43,7 @@ struct SweepCommand: ParsableCommand {
 
     @OptionGroup var demand: DemandOption
 
-    @OptionGroup var chart: ChartOptions
+    @OptionGroup(title: "Input") var chart: ChartOptions
 
     @Option(help: ChartOptions.valuesHelp, completion: .file())
     var values: [String] = []
@@ -80,7 +81,7 @@ struct SweepCommand: ParsableCommand {
     @Option(help: ArgumentHelp("Save results in this file as they arrive, and resume from it.", valueName: "file"))
     var resume: String?
 
-    @OptionGroup var sharing: PartOptions
+    @OptionGroup(title: "Several hosts") var sharing: PartOptions
 
     @OptionGroup var output: OutputOptions<EveryFormat>
 

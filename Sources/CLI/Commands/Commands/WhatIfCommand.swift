@@ -19,14 +19,19 @@ struct WhatIfCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "what-if",
         abstract: "Try a change or an event, and see today beside the alternative.",
-        usage: "rehearse what-if <cluster> [<change> ...] [<event> ...] [<options>]",
+        usage: "rehearse what-if <model> [<change> ...] [<event> ...] [<options>]",
         discussion: """
-              rehearse what-if CLUSTER timeout=2s
+            EXAMPLES
+              # Change a setting, or several things at once
+              rehearse what-if models/two-nodes-six-pods timeout=2s
               rehearse what-if CLUSTER workers=3 storage=local
+              # Compare several values
               rehearse what-if CLUSTER nfs-latency=1ms,20ms,200ms
+              # Try two fixes against one event
               rehearse what-if CLUSTER hook pdb drain
-              rehearse what-if CLUSTER kill-master then kill-master after=20s
+              # Try a fault, or a chain of faults
               rehearse what-if CLUSTER packet-loss=5%
+              rehearse what-if CLUSTER kill-master then kill-master after=20s
 
             CHANGES
             \(wordList)

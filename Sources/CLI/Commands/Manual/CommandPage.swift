@@ -28,17 +28,25 @@ struct CommandPage {
         return page
     }
 
-    /// The page of one command; nil if there is no command of that name.
-    func one(named name: String, _ edition: Manual.Edition) -> Roff? {
+    /// The page of one command, with the Markdown of its guide; nil if there is no command of that name.
+    func one(named name: String, guide: String?, _ edition: Manual.Edition) -> Roff? {
         guard let command = root.shownSubcommands.first(where: { $0.commandName == name }) else { return nil }
         var page = Self.page(command, name: "\(root.commandName)-\(name)", edition)
         page.section("Synopsis")
         page.paragraph(Self.synopsis(of: command, "\(root.commandName) \(name)"))
-        page.section("Description")
-        page.paragraph(Roff.plain(command.abstract ?? ""))
-        Self.addDiscussion(command.discussion, to: &page) { page, title in page.section(title) }
+        let paragraphs: [String] = command.paragraphs
+        let description: [String] = ["DESCRIPTION", command.abstract ?? ""] + paragraphs.dropFirst()
+        for paragraph in paragraphs.prefix(1) + description {
+            Self.addDiscussion(paragraph, to: &page) { page, title in page.section(title) }
+        }
+        if let guide { GuidePage.append(guide, to: &page) }
         page.section("Options")
-        Self.addArguments(command.shown, to: &page)
+        Self.addArguments(command.positionals, to: &page)
+        let sections: [OptionSection] = OptionSection.all(of: command)
+        for section in sections {
+            if sections.count > 1 { page.subsection(section.title) }
+            Self.addArguments(section.options, to: &page)
+        }
         for child in command.shownSubcommands {
             Self.addSubcommand(child, below: "\(root.commandName) \(name)", to: &page)
         }
@@ -95,9 +103,9 @@ struct CommandPage {
     /// `-o, --output OUTPUT`, or a positional argument.
     private static func term(_ argument: Argument) -> String {
         let value = Roff.italic(Roff.plain(argument.valueName ?? "value"))
-        if argument.kind == "positional" { return value }
-        let names = (argument.names ?? []).map { Roff.bold(Roff.plain(($0.kind == "long" ? "--" : "-") + $0.name)) }
-        return names.joined(separator: ", ") + (argument.kind == "option" ? " \(value)" : "")
+        if argument.isPositional { return value }
+        let names = argument.spellings.map { Roff.bold(Roff.plain($0)) }
+        return names.joined(separator: ", ") + (argument.takesValue ? " \(value)" : "")
     }
 
     /// Adds a command's discussion. Indented lines are verbatim examples, a line in capitals is a heading, and other

@@ -2,14 +2,22 @@ import FoundationEssentials
 
 /// The user guides under docs/, which are also pages of the manual.
 enum Guide: String, CaseIterable {
-    case models, scenarios, verdicts, availability, results, recordings, watch, accuracy, fixes, operators
-    case incidents
-    case clouds, capacity, load, design, tutorial, install, helm, validate, glossary, settings, apply
-    case liveCluster = "live-cluster"
-    case nodeTimeout = "node-timeout"
-    case pullRequests = "pull-requests"
+    case install, tutorial, verdicts
+    case yourCluster = "your-cluster"
     case whatIf = "what-if"
-    case changes, cache, clients, gitops, workers, passwords, measuring, history
+    case failoverTime = "failover-time"
+    case capacity, measuring, compare, fixes, changes
+    case pullRequests = "pull-requests"
+    case clients, availability, watch, troubleshooting, models, scenarios, settings, formats, accuracy
+
+    /// Other names that lead to a guide, because it covers their topic. Each was once a page, so none may be removed.
+    static let aliases: [String: Guide] = [
+        "live-cluster": .yourCluster, "helm": .yourCluster, "operators": .yourCluster, "clouds": .yourCluster,
+        "passwords": .yourCluster, "glossary": .verdicts, "workers": .whatIf, "load": .capacity,
+        "node-timeout": .failoverTime, "cache": .capacity, "design": .capacity, "history": .measuring,
+        "validate": .compare, "incidents": .compare, "apply": .fixes, "gitops": .fixes, "results": .formats,
+        "recordings": .formats,
+    ]
 
     init?(file: some StringProtocol) {
         guard file.hasSuffix(".md") else { return nil }
@@ -17,54 +25,39 @@ enum Guide: String, CaseIterable {
     }
 
     /// The section of the manual: 1 for commands, 5 for file formats, and 7 for other topics. A guide with a
-    /// command's name is appended to that command's page.
+    /// command's name is part of that command's page.
     var section: Int {
         switch self {
-        case .models, .results, .recordings, .settings: 5
-        case .incidents: 7
-        case .scenarios, .availability, .watch, .capacity, .apply, .clients, .whatIf: 1
-        case .cache, .gitops, .workers, .passwords, .measuring, .history: 7
-        case .verdicts, .accuracy, .pullRequests, .changes, .fixes, .operators, .clouds, .design, .load: 7
-        case .tutorial, .install, .helm, .validate, .glossary, .liveCluster, .nodeTimeout: 7
+        case .whatIf, .capacity, .compare, .clients, .availability, .watch, .scenarios: 1
+        case .models, .settings, .formats: 5
+        case .install, .tutorial, .verdicts, .yourCluster, .failoverTime, .measuring: 7
+        case .fixes, .changes, .pullRequests, .troubleshooting, .accuracy: 7
         }
     }
 
     /// A one-line summary, as apropos lists it.
     var summary: String {
         switch self {
-        case .models: "the input files: manifests, redis.conf, environment.yaml, demand.yaml"
-        case .whatIf: "compare a cluster with an alternative"
-        case .cache: "run a cache: accept lost keys, cure the downtime, and size it"
-        case .clients: "the settings with which client libraries recover quickly"
-        case .passwords: "change passwords, or turn TLS on, without downtime"
-        case .gitops: "work with kustomize, Argo CD or Flux"
-        case .workers: "patch, replace or remove workers"
-        case .settings: "the keys of --set, with their defaults"
-        case .scenarios: "faults, and how to write scenarios"
-        case .verdicts: "how survival is decided, missing evidence, and gates"
-        case .fixes: "--patch: the plan as Helm values, patches or edited manifests"
-        case .apply: "carry out a plan, resume it, or undo it"
-        case .design: "capacity --goal: the cheapest new cluster, or the smallest change, that meets a goal"
-        case .capacity: "size a cluster: get the workload, read the verdict, ask what if, and order"
-        case .load: "how sizes, throughput, latency and failures under load are forecast"
-        case .measuring: "state a workload, measure it, or read it from saved replies"
-        case .history: "take peaks and growth from Prometheus, or from a CSV file"
-        case .tutorial: "from the example cluster to an applied fix in ten minutes"
         case .install: "build from source, and make packages"
-        case .helm: "check a Helm chart before deploying"
-        case .validate: "compare the forecast with a live cluster"
-        case .glossary: "the terms that Rehearse uses"
-        case .liveCluster: "check a live cluster"
-        case .nodeTimeout: "choose cluster-node-timeout"
-        case .clouds: "how EKS, GKE, AKS and Karpenter upgrade and reclaim workers"
-        case .operators: "RedisCluster and ValkeyCluster, and what their operators do"
+        case .tutorial: "from the example cluster to a tested fix in ten minutes"
+        case .verdicts: "reading answers: verdicts, gates and the glossary"
+        case .yourCluster: "check a live cluster, a Helm chart or an operator's resource"
+        case .whatIf: "compare a cluster with an alternative"
+        case .failoverTime: "forecast the time of a failover, and choose cluster-node-timeout"
+        case .capacity: "size a cluster or a cache, or design a new one"
+        case .measuring: "state a workload, measure it, or read its history"
+        case .compare: "compare the forecast with a live cluster, or explain an incident from logs"
+        case .fixes: "write a plan of fixes, carry it out, and undo it"
+        case .changes: "upgrade, or change the shards, without downtime"
         case .pullRequests: "diff on manifests or Helm values, and gates in CI"
-        case .changes: "diff --patch: upgrade, or change the shards, without downtime"
+        case .clients: "the settings with which client libraries recover quickly"
         case .availability: "a year of failures and maintenance, SLOs, and the failback job"
-        case .results: "results, their JSON format, and exit statuses"
-        case .recordings: "recordings of real clusters, and how they are compared with the simulation"
-        case .incidents: "explain an incident from the servers' logs"
         case .watch: "monitor a cluster and record its incidents"
+        case .troubleshooting: "common errors, and what to do about them"
+        case .models: "the input files: manifests, redis.conf and environment.yaml"
+        case .scenarios: "faults, and how to write scenarios"
+        case .settings: "the keys of --set, with their defaults"
+        case .formats: "results, recordings and exit statuses"
         case .accuracy: "validation and limitations of the simulation"
         }
     }

@@ -1,7 +1,7 @@
 import Reports
 
 /// Converts a page under docs/ for the manual. It supports the Markdown that those pages use: headings, paragraphs,
-/// lists, tables, fenced code, and inline code, bold and links.
+/// lists, tables, fenced code, pictures, and inline code, emphasis and links.
 struct GuidePage {
     private let lines: [Substring]
     /// The next unread line. Each `read...` method consumes one Markdown block and appends it to `page`.
@@ -29,8 +29,10 @@ struct GuidePage {
         while lineIndex < lines.count {
             let line = lines[lineIndex]
             if line.hasPrefix("```") {
-                // A fence without a language contains shell commands.
-                readCode(isShell: line == "```")
+                readCode(language: line.dropFirst(3))
+            } else if let picture = Self.picture(in: line) {
+                page.paragraph(MarkedText("Picture: [\(picture.description)](\(picture.file))").roff)
+                lineIndex += 1
             } else if line.hasPrefix("#") {
                 readHeading(line)
             } else if line.hasPrefix("|") {
@@ -57,7 +59,18 @@ struct GuidePage {
         lineIndex += 1
     }
 
-    private mutating func readCode(isShell: Bool) {
+    /// A picture on a line of its own, in Markdown or HTML. It may be inside a link.
+    private static func picture(in line: Substring) -> (description: Substring, file: Substring)? {
+        let markup: Substring = line.drop { $0 == "[" }
+        if markup.hasPrefix("!["), let match = markup.prefixMatch(of: /!\[(.*?)\]\((.*?)\)/) {
+            return (match.1, match.2)
+        }
+        guard markup.hasPrefix("<img "), let source = markup.firstMatch(of: /src="(.*?)"/) else { return nil }
+        return (markup.firstMatch(of: /alt="(.*?)"/)?.1 ?? "", source.1)
+    }
+
+    /// A fence without a language contains shell commands.
+    private mutating func readCode(language: Substring) {
         lineIndex += 1
         var block: [String] = []
         while lineIndex < lines.count, !lines[lineIndex].hasPrefix("```") {
@@ -65,7 +78,12 @@ struct GuidePage {
             lineIndex += 1
         }
         lineIndex += 1
-        page.verbatim(ManualWidth.fitted(block, isShell: isShell), indent: ManualWidth.indent)
+        let fitted: [String] =
+            switch language {
+            case "console", "text": ManualWidth.fitted(output: block)
+            default: ManualWidth.fitted(block, isShell: language.isEmpty)
+            }
+        page.verbatim(fitted, indent: ManualWidth.indent)
     }
 
     /// The marker before an item's text: "- " or "1. ".
@@ -108,13 +126,28 @@ struct GuidePage {
         let header = rows.removeFirst()
         // The row of dashes, in which a trailing colon marks a right-aligned column.
         let alignmentRow = rows.removeFirst()
-        if header.count == 2 {
-            addTerms(header, rows)
-        } else {
-            let table = Report.Table(
-                header: header.map { MarkedText($0).plain }, rows: rows.map { $0.map { MarkedText($0).plain } },
-                left: Set(alignmentRow.indices.filter { !alignmentRow[$0].hasSuffix(":") }))
-            page.verbatim(table.lines(indent: 0, width: ManualWidth.text))
+        if header.count == 2 { return addTerms(header, rows) }
+        let cells: [[String]] = ([header] + rows).map { row in row.map { MarkedText($0).plain } }
+        let widths: [Int] = header.indices.map { column in
+            cells.compactMap { $0.dropFirst(column).first?.count }.max() ?? 0
+        }
+        let gaps: Int = 2 * (header.count - 1)
+        guard widths.reduce(gaps, +) <= ManualWidth.text else { return addRecords(header, rows) }
+        let table = Report.Table(
+            header: cells[0], rows: Array(cells.dropFirst()),
+            left: Set(alignmentRow.indices.filter { !alignmentRow[$0].hasSuffix(":") }))
+        page.verbatim(table.lines(indent: 0, width: ManualWidth.text))
+    }
+
+    /// Renders each row of a wide table as a term, with its other cells on labelled lines below it.
+    private mutating func addRecords(_ header: [String], _ rows: [[String]]) {
+        let labels: [String] = header.map { $0.isEmpty || $0.hasSuffix("?") ? $0 : "\($0):" }
+            .map { Roff.italic(MarkedText($0).roff) }
+        for row in rows {
+            let fields: [String] = zip(labels, row).dropFirst().compactMap { label, cell in
+                cell.isEmpty ? nil : "\(label) \(MarkedText(cell).roff)"
+            }
+            page.record(MarkedText(row[0]).roff, fields: fields)
         }
     }
 

@@ -1,4 +1,4 @@
-/// Markdown within a line: code, bold and links.
+/// Markdown within a line: code, bold, italics and links.
 struct MarkedText {
     let roff: String
     /// The text without markup.
@@ -23,6 +23,9 @@ struct MarkedText {
                 let link = Self.link(String(phrase), to: target)
                 roff += link.roff
                 plain += link.plain
+            } else if let italic = mark.output.5 {
+                roff += Roff.italic(Roff.plain(String(italic)))
+                plain += italic
             }
             rest = rest[mark.range.upperBound...]
         }
@@ -35,22 +38,36 @@ struct MarkedText {
         self.plain = plain
     }
 
-    /// Captures, in order: a code span, bold text, a link's text, and the link's target.
-    private static var mark: Regex<(Substring, Substring?, Substring?, Substring?, Substring?)> {
-        /`([^`]+)`|\*\*(.+?)\*\*|\[((?:[^\]`]|`[^`]*`)*)\]\(([^)]*)\)/
+    /// Captures, in order: a code span, bold text, a link's text, the link's target, and italic words.
+    private static var mark: Regex<(Substring, Substring?, Substring?, Substring?, Substring?, Substring?)> {
+        /`([^`]+)`|\*\*(.+?)\*\*|\[((?:[^\]`]|`[^`]*`)*)\]\(([^)]*)\)|\*(\w[\w ]*\w)\*/
     }
 
-    /// A link to another manual page becomes a man-style reference, and a URL is shown. Links within the page, and
-    /// links to files outside the manual, keep only their text.
+    /// A link to another manual page becomes a man-style reference. A URL, or the path of another file, follows the
+    /// text. A link within the page keeps only its text.
     private static func link(_ phrase: String, to target: Substring) -> MarkedText {
         let text = MarkedText(phrase)
         if target.contains("://") {
             return MarkedText(roff: "\(text.roff) <\(Roff.plain(String(target)))>", plain: "\(text.plain) <\(target)>")
         }
         let file = target.prefix { $0 != "#" }
-        guard let guide = Guide(file: file) else { return text }
+        if file.isEmpty { return text }
+        guard let guide = Guide(file: file) else { return link(text, toFile: file) }
         let page = "\(Roff.bold(Roff.plain(guide.page)))(\(guide.section))"
         if phrase == file { return MarkedText(roff: page, plain: guide.reference) }
         return MarkedText(roff: "\(text.roff) (\(page))", plain: "\(text.plain) (\(guide.reference))")
+    }
+
+    /// - Parameter file: relative to docs/.
+    private static func link(_ text: MarkedText, toFile file: Substring) -> MarkedText {
+        let path: String = file.hasPrefix("../") ? String(file.dropFirst(3)) : "docs/\(file)"
+        let isInstalled: Bool = ["README.md", "docs", "models", "reports", "packaging/watch"].contains(
+            where: path.hasPrefix)
+        var place: [String] = text.plain == path ? [] : [path]
+        if !isInstalled { place.append("in the source tree") }
+        if place.isEmpty { return text }
+        let note: String = place.joined(separator: " ")
+        // `\%` keeps roff from hyphenating the path.
+        return MarkedText(roff: "\(text.roff) \\%(\(Roff.plain(note)))", plain: "\(text.plain) (\(note))")
     }
 }

@@ -2,8 +2,8 @@ import Wording
 
 /// Builds a manual page in man(7) macros, which groff and mandoc accept without warnings.
 ///
-/// `paragraph`, `item` and `listItem` expect text that is already escaped with `plain` or `code`, and optionally styled
-/// with `bold` or `italic`. Headings and `verbatim` escape their own input.
+/// `paragraph`, `item`, `record` and `listItem` expect text that is already escaped with `plain` or `code`, and
+/// optionally styled with `bold` or `italic`. Headings and `verbatim` escape their own input.
 ///
 /// Macros: .SH and .SS are headings, .PP is a paragraph, .TP and .IP are list items, .RS and .RE enclose an indent, and
 /// .nf and .fi enclose unwrapped lines. `\&` is a zero-width character.
@@ -54,6 +54,16 @@ struct Roff {
         }
     }
 
+    /// A term, and below it each field on a new line.
+    mutating func record(_ term: String, fields: [String]) {
+        paragraph(term.isEmpty ? "\\&" : term)
+        for field in fields {
+            lines.append(".RS 4")
+            appendWrapped(field)
+            lines.append(".RE")
+        }
+    }
+
     mutating func listItem(_ bullet: String, _ text: String) {
         lines.append(".IP \(bullet) 4")
         appendWrapped(text)
@@ -83,7 +93,7 @@ struct Roff {
     /// Escapes the characters that roff would interpret or typeset differently.
     static func plain(_ text: String) -> String {
         var escaped = ""
-        for character in text {
+        for character in text.unicodeScalars {
             switch character {
             case "\\": escaped += "\\e"
             case "-": escaped += "\\-"
@@ -92,7 +102,10 @@ struct Roff {
             case "^": escaped += "\\(ha"
             case "µ": escaped += "\\(mc"
             case "\n": escaped += " "
-            default: escaped.append(character)
+            case _ where character.isASCII: escaped.unicodeScalars.append(character)
+            default:
+                let digits: String = String(character.value, radix: 16, uppercase: true)
+                escaped += "\\[u\(String(repeating: "0", count: max(0, 4 - digits.count)))\(digits)]"
             }
         }
         return escaped

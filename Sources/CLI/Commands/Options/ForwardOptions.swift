@@ -6,27 +6,9 @@ struct ForwardOptions: ParsableArguments {
     @Flag(help: "Find the servers' pods, and reach them through the API server. kubectl rehearse sets this.")
     var portForward = false
 
-    @Option(help: ArgumentHelp("The kubeconfig context.", valueName: "name"))
-    var context: String?
+    @OptionGroup var target: KubeconfigOptions
 
-    @Option(help: ArgumentHelp("The kubeconfig file.", valueName: "file"))
-    var kubeconfig: String?
-
-    @Option(help: ArgumentHelp("The kubeconfig cluster.", valueName: "name"))
-    var cluster: String?
-
-    @Option(name: .customLong("as"), help: ArgumentHelp("The user to impersonate.", valueName: "name"))
-    var asUser: String?
-
-    @Option(help: ArgumentHelp("A group to impersonate. Repeatable.", valueName: "name"))
-    var asGroup: [String] = []
-
-    var kubectlOptions: [String] {
-        let named = [("--kubeconfig", kubeconfig), ("--context", context), ("--cluster", cluster), ("--as", asUser)]
-        var options: [String] = []
-        for (name, value) in named { options.appendOption(name, value) }
-        return options + asGroup.flatMap { ["--as-group", $0] }
-    }
+    var kubectlOptions: [String] { target.arguments }
 
     func validate() throws {
         if !portForward, let option = kubectlOptions.first { throw ValidationError("\(option) needs --port-forward") }

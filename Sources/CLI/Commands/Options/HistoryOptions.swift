@@ -16,7 +16,7 @@ struct HistoryOptions: ParsableArguments {
         name: .customLong("history"),
         help: ArgumentHelp(
             "Take peaks and growth from Prometheus (a URL, with any path prefix) or from a CSV file. "
-                + "See rehearse man history. (default: MODEL/history.csv)", valueName: "url|file"),
+                + "See rehearse man measuring. (default: MODEL/history.csv)", valueName: "url|file"),
         completion: .file())
     var source: String?
 

@@ -24,7 +24,7 @@ struct ModelOptions: ParsableArguments {
 
     @OptionGroup var demand: DemandOption
 
-    @OptionGroup var chartOptions: ChartOptions
+    @OptionGroup(title: "Input") var chartOptions: ChartOptions
 
     @Option(name: [.customShort("f"), .long], help: ChartOptions.valuesHelp, completion: .file())
     var values: [String] = []

@@ -8,7 +8,7 @@ struct OptionalModel: ParsableArguments {
     @Option(name: .customLong("set"), help: ModelOptions.overridesHelp, completion: ModelCompletion.settings)
     var overrides: [String] = []
 
-    @OptionGroup var chartOptions: ChartOptions
+    @OptionGroup(title: "Input") var chartOptions: ChartOptions
 
     @Option(name: [.customShort("f"), .long], help: ChartOptions.valuesHelp, completion: .file())
     var values: [String] = []

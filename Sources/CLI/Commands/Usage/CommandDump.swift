@@ -19,6 +19,11 @@ struct CommandDump: Decodable {
             }
         }
 
+        /// The paragraphs of the discussion. The first has the examples.
+        var paragraphs: [String] { (discussion ?? "").split(separator: "\n\n").map(String.init) }
+
+        var positionals: [Argument] { shown.filter(\.isPositional) }
+
         var shownSubcommands: [Command] {
             (subcommands ?? []).filter { $0.shouldDisplay != false && $0.commandName != "help" }
         }
@@ -39,6 +44,16 @@ struct CommandDump: Decodable {
         var defaultValue: String?
         var allValues: [String]?
         var abstract: String?
+        var sectionTitle: String?
+
+        var isPositional: Bool { kind == "positional" }
+        var takesValue: Bool { kind == "option" }
+        /// The names with their dashes, short ones first.
+        var spellings: [String] {
+            let all: [Name] = names ?? []
+            let short: [String] = all.filter { $0.kind != "long" }.map { "-\($0.name)" }
+            return short + all.filter { $0.kind == "long" }.map { "--\($0.name)" }
+        }
     }
 
     var command: Command

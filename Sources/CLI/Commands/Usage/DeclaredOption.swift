@@ -11,10 +11,10 @@ struct DeclaredOption {
     static func all(of type: any ParsableArguments.Type) -> [DeclaredOption] {
         let arguments = (try? CommandDump(of: type))?.command.shown ?? []
         return arguments.compactMap { argument in
-            let spellings: [String] = (argument.names ?? []).map { ($0.kind == "long" ? "--" : "-") + $0.name }
+            let spellings: [String] = argument.spellings
             guard let name = spellings.first(where: { $0.hasPrefix("--") }) else { return nil }
             return DeclaredOption(
-                name: name, spellings: spellings, takesValue: argument.kind == "option",
+                name: name, spellings: spellings, takesValue: argument.takesValue,
                 isRepeatable: argument.isRepeating)
         }
     }

@@ -3,7 +3,7 @@ import Wording
 
 /// `rehearse --help`, which fits a terminal of 80 by 24, and `rehearse help commands`, which has the rest.
 enum MainHelp {
-    /// The same commands as in the README.
+    /// The same commands as in docs/your-cluster.md.
     static let dump = """
           kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj,netpol -n NAMESPACE \\
               -o yaml > cluster.yaml
@@ -42,11 +42,11 @@ enum MainHelp {
           rehearse run CLUSTER delete-master --report failover.html
         Compare the simulation with a live cluster:
           rehearse compare HOST:PORT
-
         Show every failure, write the fixes, and carry them out:
           rehearse CLUSTER --patch fix
           rehearse apply fix
 
+        On a running cluster, omit CLUSTER: kubectl rehearse [COMMAND] -n NAMESPACE
         CLUSTER is your manifests, a Helm chart (--chart), or a dump with its roles:
         \(dump)
 
