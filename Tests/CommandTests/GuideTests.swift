@@ -6,9 +6,7 @@ import Testing
 @Suite("The how-to guides", .slow)
 struct GuideTests {
     private func commands(of guide: String) throws -> [String] {
-        let page = try #require(ReadmeTests.pages.first { $0.path == "docs/\(guide).md" })
-        let lines = page.code.joined(separator: "\n").replacing(/\\\n +/, with: "").split(separator: "\n")
-        return lines.filter { $0.hasPrefix("rehearse ") }.map { String($0.prefix { $0 != "#" }) }
+        try MarkdownFile.at("docs/\(guide).md").plainCommands
     }
 
     /// - Returns: the exit status of each command.
@@ -23,8 +21,10 @@ struct GuideTests {
         return statuses
     }
 
-    @Test("The commands for charts and pull requests run", arguments: ["helm", "pull-requests"])
-    func files(guide: String) throws {
+    @Test(
+        "The commands for charts and pull requests run",
+        arguments: [("your-cluster", "--chart"), ("pull-requests", "diff")])
+    func files(guide: String, word: String) throws {
         let scratch = try Scratch()
         let objects = ClusterDump(hasPods: false).text.components(separatedBy: "\n---\n")
         let (nodes, manifests) = (objects.prefix(3), objects.dropFirst(3))
@@ -37,7 +37,9 @@ struct GuideTests {
         try scratch.write("bin/helm", ChartTests.helm)
         try scratch.write("charts/redis/Chart.yaml", "apiVersion: v2\nname: redis\nversion: 1.0.0\n")
         let setup = "chmod +x bin/helm; PATH=$PWD/bin:$PATH; git() { cat values.yaml; }"
-        let commands = try commands(of: guide).map { $0.hasPrefix("rehearse check") ? $0 : "\($0) --runs 2" }
+        let commands = try commands(of: guide).filter { $0.contains(word) }.map {
+            $0.hasPrefix("rehearse check") ? $0 : "\($0) --runs 2"
+        }
         let statuses = try run(commands, after: setup, in: scratch)
         #expect(statuses.count >= 2 && statuses.first == 0)
     }
@@ -95,7 +97,7 @@ struct GuideTests {
     @Test("The commands that validate a model run on real servers", .enabled(if: SingleServer.canRun))
     func validation() throws {
         let scratch = try Scratch()
-        let commands = try commands(of: "validate").filter { !Self.usesLab($0) }.map { command in
+        let commands = try commands(of: "compare").filter { !Self.usesLab($0) }.map { command in
             let local = command.replacing("10.0.0.7", with: "$NET.1")
             if command.hasPrefix("rehearse compare") { return local.replacing("rehearse compare", with: "compare") }
             if command.hasPrefix("rehearse record") { return "fault kill.jsonl & \(local) --duration 12s" }
@@ -111,7 +113,7 @@ struct GuideTests {
     @Test("The commands that validate a model without a cluster run", .enabled(if: SingleServer.canRun))
     func validationInLab() throws {
         let scratch = try Scratch()
-        let commands = try commands(of: "validate").filter(Self.usesLab).map { command in
+        let commands = try commands(of: "compare").filter(Self.usesLab).map { command in
             if command.hasPrefix("rehearse replay") { return "\(command) --runs 100" }
             return command.replacing("--trials 5", with: "--trials 1 --settle 5s")
         }

@@ -35,39 +35,12 @@ struct InstalledTreeTests {
         try expectPage(String(example.2), in: scratch.url)
     }
 
-    /// `ReadmeTests` runs the last step, which needs a dump.
-    @Test("The tutorial takes its example from DOWN to OK")
-    func tutorial() throws {
-        let page = try #require(ReadmeTests.pages.first { $0.path == "docs/tutorial.md" })
-        let scratch = try Scratch()
-        try install(in: scratch.url)
-        var statuses: [Int32] = []
-        var outputs: [String] = []
-        var errors = ""
-        for line in page.code where line.hasPrefix("rehearse ") && !line.contains("cluster.yaml") {
-            let command = line.components(separatedBy: "#")[0]
-            let fewerRuns = line.hasPrefix("rehearse timeline") ? "" : " --runs 2"
-            let result = try run(command + fewerRuns, in: scratch.url)
-            statuses.append(result.status)
-            outputs.append(result.output)
-            errors += result.errors
-        }
-        try #require(statuses == [0, 2, 0, 0, 0, 0], "\(errors)")
-
-        // The tutorial quotes the counts of verdicts before and after the fixes.
-        let counts = page.code.filter { $0.contains(" DOWN, ") }
-        try #require(counts.count == 2)
-        let (before, after) = (outputs[0], outputs[3])
-        #expect(before.contains(counts[0]) && before.contains("\nDOWN  "), "\(before)")
-        #expect(after.contains(counts[1]), "\(after)")
-        #expect(counts[1].hasPrefix("0 DOWN, 0 WARN, ") && counts[1].contains(" 0 UNKNOWN"))
-        try expectPage("carts.html", in: scratch.url)
-        try expectPage("story.html", in: scratch.url)
-    }
-
     @Test("The schemas and the list of settings are installed, and removal leaves no file")
     func removal() throws {
         let scratch = try Scratch()
+        // A page of an earlier version.
+        try scratch.write("prefix/share/rehearse/docs/former.md", "")
+        try scratch.write("prefix/share/rehearse/files", "share/rehearse/docs/former.md\n")
         try install(in: scratch.url)
         let script = """
             set -e

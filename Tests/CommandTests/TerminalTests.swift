@@ -52,14 +52,17 @@ struct TerminalTests {
         #expect(plain.contains(" 0 OK, ") && !plain.contains("first verdicts"), "\(plain)")
     }
 
-    @Test("--help fits one screen, and has the README's commands for a dump")
+    @Test("--help fits one screen, and has the manual's commands for a dump")
     func help() throws {
         let help = try Tool.run("--help").output
         let lines = help.split(separator: "\n", omittingEmptySubsequences: false)
         #expect(lines.count <= 24 && lines.allSatisfy { $0.count <= 80 })
-        let readme = try #require(ReadmeTests.pages.first { $0.path == "README.md" })
-        let commands = readme.code.filter { $0.contains("nodes.txt") || $0.contains("> cluster.yaml") }
+        let guide = try MarkdownFile.at("docs/your-cluster.md")
+        let commands = guide.code.filter { $0.contains("nodes.txt") || $0.contains("> cluster.yaml") }
         #expect(commands.count == 3)
-        for command in commands { #expect(help.replacing(/\\\n +/, with: "").contains(command), "\(command)") }
+        for command in commands {
+            let general: String = command.replacing("shop", with: "NAMESPACE").replacing("cache-0", with: "POD")
+            #expect(help.replacing(/\\\n +/, with: "").contains(general), "\(command)")
+        }
     }
 }

@@ -99,7 +99,7 @@ struct WhatIfLoadTests {
 
     @Test func theHelpAndTheGuideListEveryWord() throws {
         let help = try Tool.run("what-if", "--help").output
-        let guide = try #require(ReadmeTests.pages.first { $0.path == "docs/what-if.md" }).prose.joined()
+        let guide = try MarkdownFile.at("docs/what-if.md").prose.joined()
         for name in Word.all.map(\.name) + ShortKey.all.map(\.name) + ["slow-command"] {
             #expect(help.contains("\(name)=") && guide.contains("`\(name)"), "\(name)")
         }
