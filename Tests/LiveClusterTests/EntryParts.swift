@@ -39,7 +39,7 @@ struct ScratchDirectory: ~Copyable {
     func path(of name: String) -> String { url.appending(path: name).path }
 }
 
-/// The ACL line that docs/recordings.md prints.
+/// The ACL line that docs/formats.md prints.
 enum DocumentedPermissions {
     struct Missing: Error {}
 
@@ -48,7 +48,7 @@ enum DocumentedPermissions {
         get throws {
             let package = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
                 .deletingLastPathComponent()
-            let text = try String(contentsOf: package.appending(path: "docs/recordings.md"), encoding: .utf8)
+            let text = try String(contentsOf: package.appending(path: "docs/formats.md"), encoding: .utf8)
             guard let line = text.split(separator: "\n").first(where: { $0.contains("ACL SETUSER") }) else {
                 throw Missing()
             }

@@ -163,7 +163,7 @@ package struct FieldAccount: Sendable {
     package var obstacleToPlan: String? {
         if let harm = withPlan.failedRollout { return "\(harm.object): \(harm.headline); \(harm.advice)" }
         if entries.contains(where: { $0.fieldClass.changedCredential != nil }) {
-            return "a change of passwords or TLS needs several rollouts; see docs/passwords.md"
+            return "a change of passwords or TLS needs several rollouts; see rehearse man your-cluster"
         }
         let ids = notUnderstood.map(\.entry.id) + unread.map(\.id)
         return ids.first { vouched[$0] == nil }.map { "\($0) is not understood, and no policy vouches for it" }

@@ -16,11 +16,11 @@ package enum FieldClass: Equatable, Sendable {
 
     static let passwordChange = notUnderstood(
         "a password or its source changes. If the value differs, a plain merge cuts replicas off from their masters "
-            + "until both have restarted, and no password works on all shards meanwhile; see docs/passwords.md",
+            + "until both have restarted, and no password works on all shards meanwhile; see rehearse man your-cluster",
         about: .password)
     static let tlsChange = notUnderstood(
         "TLS changes. If old and new servers can't connect, a plain merge leaves the cluster down; "
-            + "see docs/passwords.md",
+            + "see rehearse man your-cluster",
         about: .tls)
 
     var changedCredential: Credential? {

@@ -1,6 +1,6 @@
 import RedisCluster
 
-/// The file format: one JSON object per line, starting with the header. `docs/recordings.md` describes it for users.
+/// The file format: one JSON object per line, starting with the header. `docs/formats.md` describes it for users.
 extension Recording {
     package static let format = "rehearse.recording"
     /// The newest version of the format that can be read, and the one that is written.

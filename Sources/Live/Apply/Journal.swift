@@ -42,7 +42,8 @@ struct ApplyRecord: Codable {
         throw CallFailure("\(location) is damaged: \(defect); \(Self.remedy)", isFinal: true)
     }
 
-    private static let remedy = "restore it, or finish the rollout by hand and delete it (see rehearse man apply)"
+    private static let remedy =
+        "restore it, or finish the rollout by hand and delete it (see rehearse man troubleshooting)"
 }
 
 /// The place where a cluster's record is kept, and the lock that lets only one run write it.

@@ -105,7 +105,7 @@ struct Preflight {
         guard record.progress.needsEnding else { return nil }
         throw CallFailure(
             "the rollout of another plan is unfinished: finish or undo it first. It came from \(origin). If that "
-                + "plan is lost, see rehearse man apply", isFinal: true)
+                + "plan is lost, see rehearse man troubleshooting", isFinal: true)
     }
 
     /// Checks that the cluster and its objects still match the plan, and returns a record at the first step.

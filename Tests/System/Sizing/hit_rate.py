@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Compares the forecast hit rate with real caches of half and twice the memory. See "Hit rate" in docs/accuracy.md.
+"""Compares the forecast hit rate with real caches of half and twice the memory. See "Hit rate" in memory.md.
 
 Each workload sends the same requests to three clusters, and Rehearse measures the one in the middle. The trial needs
 no root. Exits with 1 if a real hit rate is more than 3 points outside the forecast range.

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Compares the forecasts of `rehearse capacity` with real servers. See "Data and load" in docs/accuracy.md.
+"""Compares the forecasts of `rehearse capacity` with real servers. See "Data and load" in memory.md.
 
 Prints each trial, and Markdown tables at the end. Exits with 1 if a forecast misses its goal.
 """

@@ -48,7 +48,7 @@ extension CurrentPlacement {
 
     private func separationAdvice(_ domain: FailureDomain) -> String {
         if model.hasFixedShards, domain.count > 1 {
-            return "spread each shard's pods by \(domain.key) in the ValkeyCluster (rehearse man operators)"
+            return "spread each shard's pods by \(domain.key) in the ValkeyCluster (rehearse man your-cluster)"
         }
         // `apart` assigns replicas to other masters. It is advised only if no shard then stays within this domain.
         guard let apart, let after = domain.verdictApart, after.shardsWithoutCopy.isEmpty else {

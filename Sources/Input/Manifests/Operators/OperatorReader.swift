@@ -36,7 +36,7 @@ package struct OperatorReader {
             report(
                 "the version \"\(tag)\" of \(kind.operatorName) is not known",
                 "it is simulated like \(installation.release.simulatedTag), and some verdicts are undecided",
-                at: installation.location ?? owner.location, instead: "see docs/operators.md for the known versions")
+                at: installation.location ?? owner.location, instead: "see rehearse man models for the known versions")
         }
         if let reason = Self.reasonNotToSimulate(resourceManifest, installation) {
             report(
@@ -51,7 +51,7 @@ package struct OperatorReader {
         let unsimulatedActions = Self.unsimulatedActions(settings)
         report(
             "\(subject) is only partly simulated", "the forecast leaves out \(unsimulatedActions)", at: owner.location,
-            instead: "see docs/operators.md for the actions that are simulated")
+            instead: "see rehearse man models for the actions that are simulated")
         guard settings.worker == nil else { return }
         notes.assume("operator", "the manifests don't show its worker, so each run puts it on a random one")
     }

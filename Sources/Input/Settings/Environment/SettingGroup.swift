@@ -106,7 +106,8 @@ package struct SettingGroup: Sendable {
                     "Interruptions of each spot worker, or of every worker if none is labelled as spot.",
             ]),
         SettingGroup(
-            title: "Operations", prefix: "environment.operations.", note: "A [cloud](clouds.md) has its own defaults.",
+            title: "Operations", prefix: "environment.operations.",
+            note: "A [cloud](models.md#cloud-defaults) has its own defaults.",
             settings: [
                 "responseTime": "The time until an operator ends a lasting outage.",
                 "repairTime": "The time until a failed worker or NFS server is back.",

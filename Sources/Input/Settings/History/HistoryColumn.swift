@@ -70,7 +70,7 @@ enum HistoryColumn: Hashable {
 
     static let oneSeries: String =
         "export one series for the whole cluster, the sum of its masters, with a heading such as memory; see rehearse "
-        + "man history"
+        + "man measuring"
 
     private static func metric(_ words: Set<String>) -> LoadHistory.Metric? {
         func has(_ any: String...) -> Bool { !words.isDisjoint(with: any) }

@@ -58,7 +58,8 @@ package struct HistoryFile: Sendable {
         where !history.warnings.contains(sentence) {
             history.warnings.append(sentence)
             let why = sentence.prefix(1).lowercased() + sentence.dropFirst().dropLast(sentence.hasSuffix(".") ? 1 : 0)
-            warnings.append(Diagnostic(at: location, "an incomplete history", why, instead: "see rehearse man history"))
+            warnings.append(
+                Diagnostic(at: location, "an incomplete history", why, instead: "see rehearse man measuring"))
         }
         if let gaps = history.gapText {
             warnings.append(

@@ -52,7 +52,7 @@ struct PlatformAssumptions {
             return nil
         }
         return "\(upgrade.service?.rawValue ?? "an upgrade") replaces \(Phrase.count(upgrade.workersAtOnce, "worker")) "
-            + "at a time, and local files are lost (rehearse man clouds)"
+            + "at a time, and local files are lost (rehearse man your-cluster)"
     }
 
     private var spotNotice: String? {
