@@ -48,6 +48,22 @@ struct WhatIfTests {
         for phrase in phrases { #expect(result.output.replacing(/\s+/, with: " ").contains(phrase)) }
     }
 
+    @Test func stopsEarlyOnlyWithoutAGate() throws {
+        let question: [String] = ["what-if", Tool.twoNodes, "timeout=2s", "--verbose", "-o", "json"]
+        let results: [Tool.Result] = try [question, question + ["--fail-on", "worse"]].map { try Tool.run($0) }
+        let runs: [Int] = results.compactMap { result in
+            result.errors.firstMatch(of: /simulated ([\d,]+) runs/).flatMap { Int($0.1.replacing(",", with: "")) }
+        }
+        try #require(runs.count == 2)
+        #expect(4 * runs[0] < 3 * runs[1])
+
+        let changed: [Set<String>] = try results.map { result in
+            let changes = try cluster(in: result)["changes"] as? [[String: Any]] ?? []
+            return Set(changes.compactMap { $0["id"] as? String })
+        }
+        #expect(changed[0] == changed[1] && changed[0].contains("freeze-master"))
+    }
+
     @Test func aChainHasTheDowntimeOfBothEvents() throws {
         let result = try ask("kill-replica kill-master drain kill-master then kill-master after=40s -o json")
         let figures = try #require(cluster(in: result)["figures"] as? [[String: Any]])

@@ -23,15 +23,22 @@ package final class Assessment: Sendable {
     private let ownStore: RunStore
     /// Stores borrowed from other models, for the kinds of fault that behave the same in both models.
     private let sharedStores: [FaultKind: RunStore]
+    private let kindsThatStopEarly: Set<FaultKind>
     private let cachedClasses = Memo<FaultKind, [FaultClass]>()
     private let cachedOverload = Once<Overload?>()
     let knownCeiling = Once<WorkloadCeiling?>()
     /// The largest run count that a gate has used, by kind of fault and then by `FaultClass.simulated`.
     let judgedRuns = Mutex<[FaultKind: [[Fault]: Int]]>([:])
 
-    /// - Parameter others: assessments whose runs are reused, by kind of fault. Each must have the same servers, and
-    ///   behave the same under that kind of fault.
-    package init(_ state: ClusterState, _ effort: Effort, sharingRunsWith others: [FaultKind: Assessment] = [:]) {
+    /// - Parameters:
+    ///   - others: assessments whose runs are reused, by kind of fault. Each must have the same servers, and behave
+    ///     the same under that kind of fault.
+    ///   - stoppingEarly: the kinds of fault that get only `SampleSize.pairedRuns`; see `comparesClearly`.
+    package init(
+        _ state: ClusterState, _ effort: Effort, sharingRunsWith others: [FaultKind: Assessment] = [:],
+        stoppingEarly: Set<FaultKind> = []
+    ) {
+        kindsThatStopEarly = stoppingEarly
         self.state = state
         self.effort = effort
         ownStore = RunStore(state.model, effort)
@@ -161,7 +168,8 @@ package final class Assessment: Sendable {
     /// Adds runs in up to three stages, and stops after the first stage whose result is clear.
     private func sample(_ faultClass: FaultClass, of kind: FaultKind) throws(Interrupted) -> [FaultRun] {
         let size = SampleSize(model)
-        let maxCount = maxRuns(of: faultClass, wanted: effort.runCount)
+        let wanted: Int = kindsThatStopEarly.contains(kind) ? SampleSize.pairedRuns : effort.runCount
+        let maxCount = maxRuns(of: faultClass, wanted: wanted)
         // A gate may have made more runs, and the screen should not contradict it.
         let gateCount = judgedRuns.withLock { $0[kind]?[faultClass.simulated] } ?? 0
         let minCount = max(gateCount, effort.isFixed ? maxCount : runsToCover(of: faultClass))

@@ -13,6 +13,8 @@ package struct SampleSize: Sendable {
 
     /// Runs per fault.
     package static let usual = 100
+    /// Runs per fault after which a comparison stops, if it is clear and no gate depends on it.
+    static let pairedRuns: Int = 16
     private static let minServersOfLargeCluster: Int = 25
 
     package var isLarge: Bool { servers >= Self.minServersOfLargeCluster }

@@ -26,6 +26,8 @@ package struct DiffGate: Sendable {
 
     package init() {}
 
+    var isEmpty: Bool { !failsOnWorse && downtimeLimit == nil && clientLimit == nil }
+
     package init(failOn: [String], accept: [String], policy: String?, clients: [String] = []) throws {
         self.clients = clients
         policyGate = try Gate(nil, file: policy).accepting(accept)

@@ -51,6 +51,8 @@ package struct OverviewSurvey: Sendable {
     /// If set, only these events are simulated, and no year.
     var onlyEvents: [FaultKind]?
     var findsBreakingPoints: Bool = true
+    /// Runs that have been made already, of the model that is passed to `report`.
+    var firstRuns: FirstRuns?
 
     package init(options: StudyOptions, scope: Scope) {
         self.options = options
@@ -109,12 +111,16 @@ package struct OverviewSurvey: Sendable {
         }
     }
 
+    func state(of loaded: LoadedModel) -> ClusterState {
+        ClusterState(gate.declared(for: loaded.model(withRates: counts)), isStrict: isStrict)
+    }
+
     /// - Parameter sets: the workloads that select one of several clusters.
     func report(of loaded: LoadedModel, sets: [String]?, onEvents: (OverviewReport) -> Void = { _ in })
         -> OverviewReport
     {
         let overrides = overrides(choosing: sets)
-        let state = ClusterState(gate.declared(for: loaded.model(withRates: counts)), isStrict: isStrict)
+        let state: ClusterState = state(of: loaded)
         let size = SampleSize(loaded.model)
         let options = options.withDefaultRuns(to: loaded.model)
         var estimate: TimeEstimate?
@@ -130,9 +136,10 @@ package struct OverviewSurvey: Sendable {
         let envelope = ResultEnvelope(
             "overview", arguments: options.input.arguments, loaded: loaded, scenario: nil, settings: overrides)
         return options.study(total: nil) { effort in
+            let assessment: Assessment = firstRuns?.continued(with: effort) ?? Assessment(state, effort)
             var report = OverviewReport(
                 loaded: loaded, envelope: envelope, capacity: capacity,
-                study: OverviewStudy(Assessment(state, effort).using(capacity?.limits.ofFormulas ?? [])))
+                study: OverviewStudy(assessment.using(capacity?.limits.ofFormulas ?? [])))
             report.accepted = request.accepted
             report.acceptedLostKeys = gate.acceptedLostKeys
             report.command = CommandText.followUp("overview", options.input.arguments + gateArguments, overrides)

@@ -19,6 +19,7 @@ struct WhatIfSide {
     /// The choices that were made for the events, as clauses.
     let assumptions: [String]
     let question: WhatIfQuestion
+    var firstRuns: FirstRuns?
 
     /// The worst result of an event, and the assessment that can repeat its runs.
     struct Event {
@@ -108,6 +109,7 @@ struct WhatIfSide {
     private func simulate(with survey: OverviewSurvey, sets: [String]?) throws -> Results {
         var survey = survey
         survey.findsBreakingPoints = false
+        survey.firstRuns = firstRuns
         if !question.chains.isEmpty {
             survey.onlyEvents = simulations.compactMap { if case .success(.kind(let kind)) = $0 { kind } else { nil } }
         }

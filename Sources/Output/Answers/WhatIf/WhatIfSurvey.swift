@@ -119,8 +119,14 @@ package struct WhatIfSurvey {
         guard isPossible.contains(true) else { return (nil, sides.map { _ in nil }) }
         let hasChange: Bool = baseline.question.hasChange
         let changedSides: [WhatIfSide] = hasChange ? zip(sides, isPossible).filter(\.1).map(\.0) : []
-        var pending: ArraySlice<WhatIfSide.Results> = try baseline.simulate(
-            and: changedSides, with: overviewSurvey, sets: sets)[...]
+        var all: [WhatIfSide] = [baseline] + changedSides
+        // A gate, a plan and a question about particular events get all their runs.
+        let mayStopEarly: Bool = gate.isEmpty && !makesPlan && baseline.question.chains.isEmpty
+        if mayStopEarly, let firstRuns = try FirstRuns.simulate(all.map(\.loaded), with: overviewSurvey) {
+            for index in all.indices { all[index].firstRuns = firstRuns[index] }
+        }
+        var pending: ArraySlice<WhatIfSide.Results> = try all[0].simulate(
+            and: Array(all.dropFirst()), with: overviewSurvey, sets: sets)[...]
         let today: WhatIfSide.Results? = pending.popFirst()
         let simulated: [WhatIfSide.Results?] = isPossible.map { isPossible in
             guard isPossible else { return nil }

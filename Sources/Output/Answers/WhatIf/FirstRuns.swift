@@ -1,0 +1,37 @@
+import Assessment
+import ModelFile
+import Requests
+import Studies
+import Survival
+
+/// The first runs of each event on one side of a `what-if`, from which its overview continues.
+struct FirstRuns: Sendable {
+    private let assessment: Assessment
+    /// The events that need no more runs, because they compare clearly with every alternative.
+    private let clearKinds: Set<FaultKind>
+
+    /// One for each side, beginning with today's. Nil if these sides can't stop earlier than an overview does.
+    static func simulate(_ sides: [LoadedModel], with survey: OverviewSurvey) throws -> [FirstRuns]? {
+        guard sides.count > 1, !survey.options.hasRequestedRuns, sides.allSatisfy({ !SampleSize($0.model).isLarge })
+        else { return nil }
+        return try survey.options.study(total: nil) { effort in
+            let assessments: [Assessment] = sides.map {
+                Assessment(survey.state(of: $0), effort, stoppingEarly: Set(FaultKind.allCases))
+            }
+            let kinds: [FaultKind] = FaultKind.allCases.filter { kind in
+                assessments.allSatisfy { OverviewStudy($0).hasEvents(of: kind) }
+            }
+            let isClear: [Bool] = try effort.concurrently(kinds) { kind in
+                try assessments.dropFirst().allSatisfy { try assessments[0].comparesClearly(with: $0, in: kind) }
+            }
+            let clearKinds = Set(zip(kinds, isClear).filter(\.1).map(\.0))
+            return assessments.map { FirstRuns(assessment: $0, clearKinds: clearKinds) }
+        }
+    }
+
+    /// An assessment that reuses these runs, and adds more for the events that are not clear.
+    func continued(with effort: Effort) -> Assessment {
+        let shared = Dictionary(uniqueKeysWithValues: FaultKind.allCases.map { ($0, assessment) })
+        return Assessment(assessment.state, effort, sharingRunsWith: shared, stoppingEarly: clearKinds)
+    }
+}
