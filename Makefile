@@ -74,11 +74,11 @@ help:
 .PHONY: test quick test-slow test-all test-build answers soak
 
 # Package.swift makes the modules testable already. SwiftPM would compile them all again to do so.
-test_options_release := -c release --disable-testable-imports
+test_options_release := --disable-testable-imports
 
 ## test: Run the fast tests, which need no server and no browser.
 test quick: dependencies
-	swift test $(test_options_$(CONFIGURATION)) $(if $(ONLY),--filter '$(ONLY)')
+	packaging/swiftpm test $(test_options_$(CONFIGURATION)) $(if $(ONLY),--filter '$(ONLY)')
 
 ## test-slow: Run the slow suites, each in a process of its own.
 ## test-all: Run the fast and the slow suites.
@@ -87,7 +87,7 @@ test-slow test-all: test-build test-dependencies
 
 # The check makes it an error to import a module that the target does not declare. It changes no compiler flag.
 test-build: dependencies
-	swift build -c $(CONFIGURATION) --build-tests --explicit-target-dependency-import-check error
+	packaging/swiftpm build --build-tests --explicit-target-dependency-import-check error
 
 ## answers: Regenerate the pinned answers, the output in the manual, and the schemas.
 answers: test-build
@@ -105,7 +105,7 @@ soak: dependencies
 lint: python-lint workflow-lint lint-dependencies
 	swift format lint --strict --recursive Package.swift Sources Tests
 	shellcheck .ci/run .ci/test .ci/pictures Tests/AccountingTests/trial.sh Sources/Domain/Runbook/Scripts/*.sh
-	shellcheck packaging/compile packaging/link
+	shellcheck packaging/compile packaging/link packaging/swiftpm
 	shellcheck packaging/tree packaging/remove packaging/packages packaging/test packaging/test-tutorial
 	shellcheck --external-sources Tests/System/Kubernetes/*.sh Tests/System/Kubernetes/*/*.sh
 
@@ -156,7 +156,7 @@ bench-watch: build
 # SERIES=FOLDER adds CSV files whose rows have a day and its peak.
 backtest: dependencies
 	REHEARSE_SLOW_TESTS=1 BACKTEST_REPORT="$(CURDIR)/.build/backtest.md" BACKTEST_SERIES="$(SERIES)" \
-		swift test $(test_options_$(CONFIGURATION)) --filter BacktestTests
+		packaging/swiftpm test $(test_options_$(CONFIGURATION)) --filter BacktestTests
 	@cat .build/backtest.md
 
 include Tests/System/trials.mk .ci/reports.mk

@@ -64,7 +64,8 @@ func settings(optimised: Bool = false) -> [SwiftSetting] {
     flags += ["-Xfrontend", "-enable-single-module-llvm-emission"]
     // Debug information and the compiler's checks of its own output only slow the build down.
     flags += ["-Xfrontend", "-gnone", "-Xfrontend", "-disable-llvm-verify", "-Xfrontend", "-sil-verify-none"]
-    flags += [optimised ? "-O" : "-Onone"]
+    // `-Xfrontend` takes precedence over the `-Onone` that packaging/swiftpm passes for all modules.
+    flags += optimised ? ["-O", "-Xfrontend", "-O"] : ["-Onone"]
     // The tests use the same objects as the program, in the release configuration too.
     flags += ["-enable-testing"]
     // Run-time exclusivity checks cost a third of an event's time. `make soak` turns them on.
@@ -72,7 +73,7 @@ func settings(optimised: Bool = false) -> [SwiftSetting] {
     return settings + [.unsafeFlags(flags)]
 }
 
-/// Code that runs once for each command, file or result. Optimising it would double the time of the first build.
+/// Code that runs once for each command, file or result. Optimised, it would take five times as long to compile.
 func module(_ name: String, _ dependencies: [Target.Dependency] = [], resources: [Resource]? = nil) -> Target {
     .target(name: name, dependencies: dependencies, path: path(name), resources: resources, swiftSettings: settings())
 }
@@ -160,11 +161,11 @@ let package = Package(
         // Parses saved or pasted text into trees with source positions, or reports errors by line.
         optimised("SavedText", ["CCrypto", "CYAML", "RedisCluster"]),
         // Traces a container's commands to the servers that they start and the files that they write.
-        optimised("ContainerScripts", ["Kubernetes", "SavedText"]),
+        module("ContainerScripts", ["Kubernetes", "SavedText"]),
         // The parts that all readers share: fields, units, notes and findings.
         module("InputFields", ["SavedText", "SystemModel"]),
         // Reads the texts of Redis: redis.conf, CLUSTER NODES, INFO and CONFIG GET.
-        optimised(
+        module(
             "RedisText", ["ContainerScripts", "InputFields", "RedisCluster", "SavedText", "SystemModel"]),
         // Decodes Kubernetes objects, expands operators' resources, and lays manifests over a dump.
         module(
@@ -262,7 +263,7 @@ let package = Package(
                 "SystemModel", "Wording",
             ]),
         // Runs on all cores, with summaries and forecasts.
-        optimised(
+        module(
             "Experiments",
             [
                 "ClusterModel", "DiscreteEvent", "OperatingSystem", "Parallelism", "Quantities", "Statistics",
@@ -271,7 +272,7 @@ let package = Package(
         // The downtime that an application's client library sees in a run.
         optimised("Clients", ["ClusterModel", "Randomness", "RedisCluster", "SystemModel"]),
         // Runs a plan's rollout in the simulator.
-        optimised(
+        module(
             "RolloutSimulation",
             [
                 "Clients", "ClusterModel", "DiscreteEvent", "Kubernetes", "Quantities", "RedisCluster", "Rollouts",
@@ -330,7 +331,7 @@ let package = Package(
         // One connection to one server: sockets by Dispatch, TLS, AUTH, timeouts.
         optimised("RedisClient", ["COpenSSL", "OperatingSystem", "RESP"]),
         // The retained history of a cluster, and its metrics. No I/O.
-        optimised(
+        module(
             "FlightRecorder", ["Kubernetes", "Recording", "RedisCluster", "RedisText", "Survival", "SystemModel"]),
         // Pages and metrics over HTTP, on one thread.
         module("StatusServer", ["CEvent", "COpenSSL"]),
@@ -367,7 +368,7 @@ let package = Package(
             "CapacityChecks",
             ["Capacity", "DiscreteEvent", "Lab", "RESP", "Randomness", "RedisClient", "RedisCluster", "SystemModel"]),
         // Compares a recording with the simulation.
-        optimised(
+        module(
             "Replay",
             [
                 "ClusterModel", "DiscreteEvent", "Parallelism", "Randomness", "Recording", "RedisCluster", "Statistics",

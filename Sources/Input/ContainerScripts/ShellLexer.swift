@@ -26,7 +26,7 @@ struct ShellLexer {
     private var current: Unicode.Scalar? { index < text.count ? text[index] : nil }
 
     private func isAhead(_ symbol: String) -> Bool {
-        index <= text.count && text[index...].starts(with: symbol.unicodeScalars)
+        current == symbol.unicodeScalars.first && text[index...].starts(with: symbol.unicodeScalars)
     }
 
     mutating func next() -> Token? {

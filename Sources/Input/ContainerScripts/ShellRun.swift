@@ -1,3 +1,5 @@
+import SavedText
+
 /// Interprets a container's shell scripts without running anything, and lists the commands that they reach in
 /// `commands`. Variables are expanded as far as the manifests give their values.
 ///
@@ -197,7 +199,10 @@ package struct ShellRun {
         for name in Self.settingNames { settings[name] = variables[name] }
     }
 
-    static func name(of path: String) -> String { path.split(separator: "/").last.map(String.init) ?? path }
+    static func name(of path: String) -> String {
+        guard TextBytes.has("/", in: path) else { return path }
+        return path.split(separator: "/").last.map(String.init) ?? path
+    }
 
     /// Runs a container's command.
     package mutating func run(container words: [String]) { _ = call(Call(words: words[...])) }
