@@ -100,7 +100,7 @@ package enum Program {
         if isCluster(commandLine.first) || beginsWithOverviewOption(commandLine) {
             commandLine.insert("overview", at: 0)
         }
-        let status = execute(commandLine)
+        let status = execute(ScenarioFileOption.expanded(in: commandLine))
         let isRefused = status == Rehearse.invalidInput || status == ExitCode.validationFailure.rawValue
         if isRefused, let hint = CommandHint.correcting(commandLine) {
             Console.error(hint.description.capitalizedFirst)

@@ -13,6 +13,13 @@ extension LoadedModel {
             // The manual's examples use this name, which only some models have a file for.
             if name == "delete-pod" { return try scenario(named: BuiltInScenarios.first(of: model), overrides: texts) }
             if let reason = unsuitableReason(name) { throw ModelError([reason]) }
+            if name.contains("."), SourceFile.exists(name) {
+                throw ModelError([
+                    Diagnostic(
+                        at: .start(of: name), "a file in place of a scenario's name", "only a name is accepted here",
+                        instead: "put the file in the model's scenarios/ folder, and name it without its extension")
+                ])
+            }
             let suggestion = Suggestion.nearest(to: name, among: scenarioNames).map { "did you mean \"\($0)\"?" }
             throw ModelError([
                 Diagnostic(

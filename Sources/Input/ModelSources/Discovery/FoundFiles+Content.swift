@@ -101,6 +101,8 @@ extension FoundFiles {
         var scenario = ScenarioFile(
             name: name ?? PathText.stem(of: file.path), path: file.path, source: .success(file))
         scenario.isGiven = claim == .named
+        // A file on the command line replaces the model's scenario of the same name.
+        if scenario.isGiven { scenarios.removeAll { $0.name == scenario.name && !$0.isGiven } }
         scenarios.append(scenario)
         scenarios.sort { $0.name < $1.name }
     }
