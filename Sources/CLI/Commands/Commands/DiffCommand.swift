@@ -122,7 +122,8 @@ struct DiffCommand: ParsableCommand {
         let (result, folder) = try answer()
         // Scripts post the output as a comment, so it is Markdown unless a person reads it.
         let format = options.output.output.format
-        let isPipedText: Bool = format.isText && !StandardStream.output.isTerminal
+        let asksForTable: Bool = options.output.output.given == .table
+        let isPipedText: Bool = format.isText && !asksForTable && !StandardStream.output.isTerminal
         if format == .markdown || isPipedText {
             let stream = ResultStream()
             for line in result.comment(isWide: format == .wide) { stream.line(line) }

@@ -11,7 +11,10 @@ struct DurationArgument: ExpressibleByArgument {
     init(_ duration: Duration) { nanoseconds = Int64(duration / .nanoseconds(1)) }
 
     init?(argument: String) {
-        guard let nanoseconds = DurationText.nanoseconds(argument) else { return nil }
+        // Like kubectl's flags, these take 1m as a minute.
+        let isMinutes: Bool = argument.hasSuffix("m") && Double(argument.dropLast()) != nil
+        let text: String = isMinutes ? "\(argument.dropLast())min" : argument
+        guard let nanoseconds = DurationText.nanoseconds(text) else { return nil }
         self.nanoseconds = nanoseconds
     }
 

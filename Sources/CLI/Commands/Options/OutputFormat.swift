@@ -75,15 +75,18 @@ enum FindingFormats: OutputFormats { static let all = DetailedFormats.all + [.sa
 
 /// One of the formats that a command supports. Its help lists them, and other formats are refused.
 struct OutputChoice<Formats: OutputFormats>: ExpressibleByArgument {
-    let format: OutputFormat
+    /// Nil if the option is not given.
+    let given: OutputFormat?
 
-    static var table: OutputChoice { OutputChoice(format: .table) }
+    var format: OutputFormat { given ?? .table }
 
-    private init(format: OutputFormat) { self.format = format }
+    static var table: OutputChoice { OutputChoice() }
+
+    private init() { given = nil }
 
     init?(argument: String) {
         guard let format = Formats.all.first(where: { $0.rawValue == argument }) else { return nil }
-        self.format = format
+        given = format
     }
 
     var defaultValueDescription: String { format.rawValue }

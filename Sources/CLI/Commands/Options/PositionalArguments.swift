@@ -28,6 +28,9 @@ struct PositionalArguments {
         guard let scenario, let first = paths.first, let last = paths.last, paths.count > 1,
             let other = [first, last].first(where: PositionalArguments.isName)
         else { return }
+        if let setting = [scenario, other].first(where: { $0.contains("=") }) {
+            throw ValidationError("\"\(setting)\" is neither a file nor a scenario; a setting needs --set")
+        }
         throw ValidationError("there is no file \"\(other)\", and only one scenario can be run: \(scenario)")
     }
 
