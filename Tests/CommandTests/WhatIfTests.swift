@@ -26,7 +26,10 @@ struct WhatIfTests {
 
     @Test(arguments: [
         ("timeout=2s", ["cluster-node-timeout: 5 s to 2 s", "better freeze-master", "cost false failovers a month"]),
-        ("workers=3 storage=local", ["better lose-worker until you act", "cost pods tied to their worker 0 6"]),
+        (
+            "workers=3 storage=local",
+            ["better lose-worker until you act", "cost pods tied to their worker 0 6", "their worker (today: 0)."]
+        ),
         ("nfs-latency=1ms,20ms,200ms freeze-master", ["today 1ms 20ms 200ms", "worse with nfs-latency=200ms"]),
         ("hook probe pdb drain", ["pdb: add a PodDisruptionBudget", "better drain"]),
         ("appendonly=no nfs-stall for=2m", ["no longer survives", "Also WORSE", "keys are lost"]),

@@ -84,6 +84,14 @@ struct ShardLoadTests {
         #expect(requests.failed + requests.timedOut == 0)
     }
 
+    @Test("The survivors' latency does not depend on when a pause ends", arguments: [510, 549] as [Int64])
+    func backlogOfPause(milliseconds: Int64) throws {
+        let cluster = try LoadedCluster(["demand.keys=1000", "demand.reads=3000"])
+        let pause: Action = .freeze(.process(0), duration: milliseconds * 1_000_000)
+        #expect(
+            try impact(of: pause, on: cluster, seconds: 2).requests.periods.allSatisfy { $0.survivors.latency < 0.001 })
+    }
+
     @Test("Without its replica, a master gets the replica's reads too")
     func replicaReads() throws {
         let cluster = try LoadedCluster(Self.traffic + ["demand.replicaReads=50%"])

@@ -193,6 +193,8 @@ struct RequestObserver: WorldObserver {
             forgive(affected * queues[piece], upTo: &period)
         }
         guard service.writes == .served, load > 0 else { return }
+        // A backlog that clears within one interval belongs to the downtime, even if that ends just before a sample.
+        if downtime > 0, queues[piece] <= seconds * (1 / load - 1) { queues[piece] = 0 }
         period.survivors.latency = max(period.survivors.latency, downtime == 0 ? queues[piece] * load : 0)
         queues[piece] = max(0, queues[piece] + (seconds - downtime) * (1 - 1 / load))
         let expired = max(0, queues[piece] - timeout / load)

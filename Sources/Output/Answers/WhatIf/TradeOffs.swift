@@ -37,6 +37,8 @@ struct TradeOffs {
 
     var load: LoadFigures { loadToday.value { LoadFigures(today) } }
 
+    static let tiedPodsID: String = "tiedPods"
+
     func figures(with other: WhatIfSide.Results) throws(Interrupted) -> [DiffResult.Figure] {
         func countFigure(_ id: String, _ kind: Figure.Kind, _ words: String, _ value: (SystemModel) -> Int) -> Figure {
             let before = Double(value(today.report.loaded.model))
@@ -48,7 +50,7 @@ struct TradeOffs {
         let figures: [Figure?] = [
             try falseFailovers(with: other), shardsDown(with: other),
             eventWithLostWrites.flatMap { lostWrites(in: $0, with: other) },
-            countFigure("tiedPods", .tradeOff, "pods tied to their worker", \.podsTiedToWorkers),
+            countFigure(Self.tiedPodsID, .tradeOff, "pods tied to their worker", \.podsTiedToWorkers),
             countFigure("workers", .resource, "workers to run", \.workerCount),
             countFigure("servers", .resource, "servers to run", \.shape.nodes),
             Figure(costOf: other.report.loaded.model, comparedWith: today.report.loaded.model),

@@ -146,9 +146,11 @@ struct WhatIfHeadline {
             }
         }
         let findings = (cluster.newFindings ?? []).filter { $0.severity != .note }
+        // The first pods that are tied to their workers cause a finding too, which has its clause already.
+        let namedFindings: Int = figures.count { $0.id == TradeOffs.tiedPodsID && $0.before.value == 0 }
         if direction == .worse, clauses.isEmpty, let risk = findings.first?.headline {
             clauses.append("there is a new risk (\(risk))")
-        } else if direction == .worse, !findings.isEmpty {
+        } else if direction == .worse, findings.count > namedFindings {
             clauses.append("it causes \(Phrase.count(findings.count, "new finding"))")
         }
         return Array(clauses.prefix(2))

@@ -110,7 +110,11 @@ extension [DiffResult.Cluster] {
         if lead.kind != .event, lead.words.dropFirst().first?.isNumber == true { subject = "The \(lead.words)" }
         let sentence =
             "\(subject): \(lead.before.text) \(baseline), \(values.joined(separator: ", "))" + estimateClause(lead)
-        let opposite = ranked.first { other in
+        // A cell about the survivors has several figures, so a list of such cells would be unreadable.
+        let listable = ranked.filter {
+            ![DiffResult.Figure.survivorsID, DiffResult.Figure.resyncSurvivorsID].contains($0.id)
+        }
+        let opposite = listable.first { other in
             shown.contains { cluster in
                 let verdicts = [lead.id, other.id].compactMap { figure($0, in: cluster)?.verdict }
                 return verdicts.contains(.better) && verdicts.contains(.worse)
