@@ -124,7 +124,9 @@ package struct IncidentText {
                 "read the whole log of \(victim). A server that is cut off logs \"Cluster state changed: "
                 + "fail\" meanwhile, "
                 + "and one that hangs logs nothing."
-        case .processEnded: return "add the earlier log of \(victim), or the output of kubectl get events -o json."
+        case .processEnded:
+            return "add the earlier log of \(victim), or the output of kubectl get events -o json. "
+                + "If the log is complete, look for an OOM kill with dmesg."
         case .unknown, .minority: return "add the whole logs of the other servers."
         case .hang: return "check SLOWLOG GET on \(victim), and its host's disk, swap and CPU throttling."
         case .killed: return "look for an OOM kill of \(victim), with dmesg or kubectl describe pod."

@@ -19,6 +19,7 @@ extension Proposals {
         guard var term = antiAffinity, let deployment = model.kubernetes else { return nil }
         let existing = deployment.roster.sets.flatMap(\.template.spec.affinity.podAnti.required)
         var title = "Add required anti-affinity, so that no two pods share a worker"
+        if state.assumesWorkers { title = "Add required anti-affinity, which needs a worker for each pod" }
         if let usersRule = existing.first {
             // The pods have such a rule already. It needs a change only if the Helm chart has hook Jobs, which the rule
             // should not keep off the servers' workers.

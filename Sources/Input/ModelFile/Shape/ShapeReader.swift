@@ -97,11 +97,21 @@ struct ShapeReader {
             log.error(
                 at: sizeLocation, requested.displayName,
                 "that is \(requested.nodes) pods, and \(subjectWithHave(sets)) \(podCount)",
-                instead: "write numbers that fit: masters × (1 + replicasPerMaster) = replicas")
+                instead: adviceOnMismatch(with: sets))
             return nil
         }
         let roster = PodRoster(sets, order: layout.order)
         return paired(shape, layout, roster).map { (roster, $0) }
+    }
+
+    /// If new manifests scale the pods, the numbers in environment.yaml are right for today's cluster.
+    private func adviceOnMismatch(with sets: [StatefulSet]) -> String {
+        let isScaled: Bool = sets.contains { set in
+            directory.overlay.replacement(ofWorkload: set.name, in: set.namespace)?.scaling != nil
+        }
+        guard isScaled else { return "write numbers that fit: masters × (1 + replicasPerMaster) = replicas" }
+        return "to simulate the scaling, pass a dump and CLUSTER NODES in place of this model; to compare sizes, "
+            + "run rehearse what-if with shards=N or replicas=N"
     }
 
     /// How well the roles are known, for a cluster that `--set` has not resized.

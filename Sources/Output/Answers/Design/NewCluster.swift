@@ -188,7 +188,7 @@ struct NewCluster {
     private var assumptionsNote: String? {
         let target: Demand.Expectations = demand.expectations
         let defaults: [(applies: Bool, text: String)] = [
-            (request.isDefault, "it must survive the loss of a worker (--goal lose-zone)"),
+            (request.isDefault, "it must survive the loss of a worker (for a zone, add --goal lose-zone)"),
             (
                 demand.provenance.contains { $0.path == "values" && ValueOrigin($0.source) == .omitted },
                 "values are strings of 100 B (--set value-size=1KB)"

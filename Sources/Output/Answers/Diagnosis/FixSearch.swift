@@ -101,7 +101,7 @@ struct FixSearch {
                     text: "No change that Rehearse tried helps. Writes wait until the fault ends, so alert on it.")
             }
             let isFine: Bool = result.downtime.p99.value <= limit
-            let verdict: String = isFine ? "That is within the usual limit of \(Phrase.setting(limit)). " : ""
+            let verdict: String = isFine ? "The downtime is within its limit of \(Phrase.setting(limit)). " : ""
             return EventFix(text: "\(verdict)No change that Rehearse tried shortens it much.")
         }
         return EventFix(

@@ -130,9 +130,8 @@ extension DiffResult.Figure.Cell {
         if !remarks.isEmpty { effect += " (\(remarks.joined(separator: ", ")))" }
         var details: [String] = []
         if event.subject != nil { details.append(event.words) }
-        if event.ends == .alone, event.downtime.p99 != 0 {
-            details.append(
-                "writes stop for \(Self.time(event.downtime.p99)) \(Phrase.atTail(runs: event.downtime.count))")
+        if event.ends == .alone, let tail = event.downtime.p99, tail != 0 {
+            details.append("writes stop for \(Self.time(tail)) \(Phrase.atTail(runs: event.downtime.count))")
         }
         if let action = event.then { details.append("to recover, \(action.title.lowercasedFirst)") }
         if !event.isExplainedByConsequence, event.then == nil { details.append(event.thenColumn) }

@@ -29,6 +29,31 @@ struct EventDescriptions {
             return figure
         }
         cluster.notes?.insert(contentsOf: notes, at: 0)
+        if let note = unknownZoneNote { cluster.notes?.insert(note, at: 0) }
+        if dependsOnEmptyDataset {
+            cluster.alternative?.assumptions.append("the times are for an empty dataset (--set demand.keys=2M)")
+        }
+    }
+
+    /// Without a failover, writes wait until a restarted master has loaded its data.
+    private var dependsOnEmptyDataset: Bool {
+        events.compactMap { alternative.events[$0] }.contains { event in
+            guard event.network == nil, event.assessment.model.workload?.isSizeKnown == false else { return false }
+            return !event.result.isDown && event.result.downtime.p99.value > 0
+                && !event.result.runs.allSatisfy(\.outcome.promoted)
+        }
+    }
+
+    /// Explains why the loss of a zone fails although no zone is known.
+    private var unknownZoneNote: String? {
+        let id: String = FaultKind.loseZone.rawValue
+        let overview: ClusterOverview = alternative.diffSide.overview
+        let state: ClusterState = alternative.report.study.assessment.state
+        guard events.contains(id), alternative.events[id] == nil,
+            state.domains.isEmpty, state.kubernetes != nil, !state.isDownAlready,
+            overview.verdicts?.first(where: { $0.id == id })?.verdict.verdict == .fails
+        else { return nil }
+        return "Why: the input has no zones, but even the loss of one worker can be fatal. Ask about lose-worker first."
     }
 
     private func describe(_ id: String, in side: WhatIfSide.Results, _ cell: inout Cell) {

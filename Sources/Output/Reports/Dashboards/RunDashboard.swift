@@ -33,6 +33,12 @@ struct RunDashboard {
             tone: tone, verdict: verdict + reservation, explanation: explanation, tiles: tiles,
             cards: [RunLanes(result)?.card, distribution, Card(bestFix: result.advice)].compactMap(\.self)
         ).depending(on: result.header.roles)
+        // Without a failover, writes wait until a restarted master has loaded its data.
+        let mayWaitForLoading: Bool =
+            status != .down && result.network == nil && downtime.p99 != 0 && result.probabilities.promoted.value != 1
+        if mayWaitForLoading, RunCosts(result: result).emptyDataset != nil {
+            dashboard.explanation.append("The times are for an empty dataset (--set demand.keys=2M).")
+        }
         if status == .unknown, dashboard.tone < .unknown {
             dashboard.tone = .unknown
             dashboard.explanation.append("The input lacks facts that could change this. The overview names them.")

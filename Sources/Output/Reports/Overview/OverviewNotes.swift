@@ -96,6 +96,10 @@ extension ClusterOverview {
         guard let growth else {
             return Note(status: .unknown, text: "capacity: the number of keys is unknown; add --set demand.keys=2M")
         }
+        guard growth.isReachable else {
+            return Note(
+                status: growth.status, text: "capacity: no known limit is in sight. More: rehearse capacity")
+        }
         let caveat = growth.enforced == false ? "; it is not enforced" : ""
         return Note(
             status: growth.status, text: "capacity: the first limit is the \(growth.what), \(growth.distance)\(caveat)")
@@ -178,6 +182,9 @@ extension ClusterOverview.Growth {
         let when = months.map(Phrase.inMonths) ?? "no growth set"
         return "at \(Phrase.small(factor ?? 1))x this workload (\(status == .warn ? "exceeded already" : when))"
     }
+
+    /// False if no growth of the workload reaches the limit, as with the thread of an idle server.
+    var isReachable: Bool { factor != nil || months != nil }
 }
 
 extension ClusterOverview.Objective {
@@ -211,5 +218,12 @@ extension YearSummary {
     static let minutesPerYear = 365.25 * 24 * 60
 
     var availability: Double { 1 - downtimeMinutes / Self.minutesPerYear }
-    var estimateClause: String { estimate.map { " at default rates, mainly \($0)" } ?? "" }
+
+    var estimateClause: String {
+        guard let estimate else { return "" }
+        if estimate == "environment.rates.zoneFailure", zoneExposure == nil {
+            return " at default rates, if all servers without a known zone share one"
+        }
+        return " at default rates, mainly \(estimate)"
+    }
 }

@@ -121,7 +121,7 @@ package struct OverviewScreen {
 
     /// The first capacity limit, in a shorter form if its status is OK.
     private var capacity: ClusterOverview.Note {
-        guard let growth = cluster.growth, growth.status == .ok else { return cluster.growthNote }
+        guard let growth = cluster.growth, growth.status == .ok, growth.isReachable else { return cluster.growthNote }
         let when =
             growth.months.map(Phrase.inMonths)
             ?? "at \(Phrase.small(growth.factor ?? 1))x this workload"
