@@ -72,7 +72,9 @@ struct ImportCommand: ParsableCommand {
             valueName: "selector"))
     var kubernetes: String?
 
-    @Option(help: ArgumentHelp("The pods' namespace. (default: the current namespace)", valueName: "name"))
+    @Option(
+        name: .shortAndLong,
+        help: ArgumentHelp("The pods' namespace. (default: the current namespace)", valueName: "name"))
     var namespace: String?
 
     @OptionGroup var connection: ConnectionArguments

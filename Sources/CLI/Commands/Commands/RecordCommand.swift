@@ -55,7 +55,9 @@ struct RecordCommand: ParsableCommand {
     )
     var kubernetes: String?
 
-    @Option(help: ArgumentHelp("The pods' namespace. (default: the current namespace)", valueName: "name"))
+    @Option(
+        name: .shortAndLong,
+        help: ArgumentHelp("The pods' namespace. (default: the current namespace)", valueName: "name"))
     var namespace: String?
 
     @OptionGroup var connection: ConnectionArguments

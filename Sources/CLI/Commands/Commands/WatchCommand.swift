@@ -70,7 +70,9 @@ struct WatchCommand: ParsableCommand {
         help: ArgumentHelp("Also watch the pods that match this label selector, using kubectl.", valueName: "selector"))
     var kubernetes: String?
 
-    @Option(help: ArgumentHelp("The pods' namespace. (default: the current namespace)", valueName: "name"))
+    @Option(
+        name: .shortAndLong,
+        help: ArgumentHelp("The pods' namespace. (default: the current namespace)", valueName: "name"))
     var namespace: String?
 
     @OptionGroup var connection: ConnectionArguments
