@@ -118,7 +118,8 @@ package struct Resizing {
         if let current = model.site.memoryRequest, current < today {
             request = SizedResource.memoryRequest.text(current)
         }
-        return (0..<model.model.shape.nodes).map { shell.resize($0, request: request, limit: limit) }
+        let hint = Step.hint("first give each pod a memory limit of \(limit); --patch writes a plan in the safe order")
+        return [hint] + (0..<model.model.shape.nodes).map { shell.resize($0, request: request, limit: limit) }
     }
 
     private var containerEdits: [FileChange.Edit] {

@@ -96,7 +96,7 @@ package struct BreakingPointSection {
             left: [0, 2, 3])
         return Report.Picture(
             title: "The workload up to which each event is survived",
-            description: "The dashed line is today. Keys, reads and writes grow together. Events that fail with any "
+            description: "Today's workload is 1. Keys, reads and writes grow together. Events that fail with any "
                 + "workload are left out. An event with * recovers, but is over its downtime limit today.",
             chart: .rows(
                 rows.map { $0.overDowntimeLimit == true ? "\($0.id) *" : $0.id },
