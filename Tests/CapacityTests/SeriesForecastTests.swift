@@ -1,3 +1,4 @@
+import Glibc
 import Randomness
 import SystemModel
 import Testing
@@ -80,8 +81,30 @@ struct SeriesForecastTests {
     func aPurgeIsNoGrowthOnAnyDay(period: Int) throws {
         for offset in 0..<period {
             let purged = try series(weekend: 1) { 1000 + 500 * Double((Int($0) + offset) % period) / Double(period) }
-            #expect(SeriesForecast(purged).peak(afterDays: 365) < 1.1 * purged.highest.peak, "\(offset)")
+            #expect(SeriesForecast(purged).peak(afterDays: 365) < 1.03 * purged.highest.peak, "\(offset)")
         }
+    }
+
+    @Test(arguments: [3, 5])
+    func aFewBusyDaysNearTheStartAreAPeakAndNoStep(length: Int) throws {
+        for first in 0..<12 {
+            let busy: Range<Int> = first..<first + length
+            let forecast = SeriesForecast(try series(noise: 0, weekend: 1) { busy.contains(Int($0)) ? 3000 : 1000 })
+            #expect(forecast.steps.isEmpty && forecast.singlePeaks.map(\.factor) == [3], "\(first)")
+        }
+    }
+
+    @Test func noiseMayHideGrowthEvenIfNoneShows() throws {
+        for seed: UInt64 in 1...8 {
+            let forecast = SeriesForecast(try series(noise: 0.15, seed: seed) { _ in 1000 })
+            #expect(forecast.highestPeak(afterDays: 365) > 1.1 * forecast.peak)
+        }
+    }
+
+    @Test func aHighSeasonComesBackWithTheGrowthOfAYear() throws {
+        func level(_ day: Double) -> Double { (1000 + 0.8 * day) * (1 + 0.15 * cos(2 * .pi * (day - 260) / 365)) }
+        let forecast = SeriesForecast(try series(days: 395, weekend: 1, level))
+        #expect(forecast.highestPeak(afterDays: 365) > level(640))
     }
 
     @Test func growthCompoundsIfItHasDoneSo() throws {

@@ -45,7 +45,10 @@ struct PeakTrend {
         scatter = (squares / Double(levels.count)).squareRoot()
         // The line takes two degrees of freedom from the independent months.
         let count: Double = max(1.5, Double(series.span) / Double(width))
-        let ofNoise: Double = series.noise * (quantile == 1 ? 1 : 1.4 / Double(width).squareRoot())
+        // Only the days near a month's level average out its noise, and a sawtooth has few of them.
+        let noise: Double = series.noise
+        let near: Double = Double(series.points.count { abs($0.peak - level(on: $0.day)) <= 1.5 * noise }) / count
+        let ofNoise: Double = noise * (quantile == 1 ? 1 : min(1, 1.25 / max(1, near).squareRoot()))
         let deviation: Double = max(scatter * (count / max(0.3, count - 2)).squareRoot(), ofNoise)
         error = deviation / Double(width) * (12 / (count * (count * count - 1))).squareRoot()
     }
@@ -87,10 +90,10 @@ struct PeakTrend {
     /// The increase per day, on the last day.
     var slope: Double { isCompound ? rise * level : rise }
 
-    /// The same line, steeper by one standard error.
+    /// The same line, steeper by one standard error. A decline counts as level.
     var steeper: PeakTrend {
         var other: PeakTrend = self
-        other.rise += isCompound ? error / level : error
+        other.rise = max(0, rise) + (isCompound ? error / level : error)
         return other
     }
 

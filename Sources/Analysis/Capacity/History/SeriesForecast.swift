@@ -55,12 +55,18 @@ package struct SeriesForecast: Sendable {
             grows = false
         }
         let trend: PeakTrend = choice.trend
+        // The days before an early drop may be the end of a sale, so they stay a peak.
+        if steps.contains(where: { $0.factor < 0.8 && $0.date.days < window.firstDay + 14 }) {
+            steps.removeAll { $0.date.days < window.firstDay + 14 }
+        }
         readPeaks(window.levelled(steps), trend: grows ? trend : nil)
         if isKnown { expected.growth = grows ? growth(of: trend) : .linear(perMonth: 0) }
         if trend.days.count < usual.span { paceDays = trend.days.count }
         if steps.count(where: { $0.change > 0 }) > 1, let raw = PeakTrend(usual) { rivals.append((.moreSteps, raw)) }
         readings = rivals.map { GrowthReading(basis: $0, amount: Demand.Amount(peak, growth: growth(of: $1))) }
-        readings += singlePeaks.filter { !$0.setsPeak }.map(recurrence)
+        // A quiet season hides the growth from year to year, which the next high season may have all the same.
+        let yearly: PeakTrend? = grows ? nil : rivals.first { $0.basis == .pace(days: usual.span) }?.trend
+        readings += singlePeaks.filter { !$0.setsPeak }.map { recurrence(of: $0, growingWith: yearly) }
         let level: Double = max(trend.level, peak / 10)
         if level > 0 { spread = (window.last(days: 91).noise / level, trend.scatter / level, trend.error / level) }
     }
@@ -102,10 +108,15 @@ package struct SeriesForecast: Sendable {
     }
 
     /// A peak that a whole year has only once is not expected long before its anniversary.
-    private func recurrence(of single: SinglePeak) -> GrowthReading {
+    private func recurrence(of single: SinglePeak, growingWith trend: PeakTrend?) -> GrowthReading {
         let anniversary: Int = single.dates.lowerBound.days + 365 - series.lastDay
+        var amount: Demand.Amount = expected.rescaled(to: peak * single.factor)
+        if let trend, trend.days.count >= 365, trend.slope > 0 {
+            let since: Double = trend.level - trend.level(on: single.dates.lowerBound.days)
+            amount = Demand.Amount(peak, growth: growth(of: trend)).rescaled(to: amount.value + since)
+        }
         return GrowthReading(
-            basis: .peak(single.dates), amount: expected.rescaled(to: peak * single.factor),
+            basis: .peak(single.dates), amount: amount,
             start: series.span >= 365 ? Double(anniversary - 14) : 0)
     }
 

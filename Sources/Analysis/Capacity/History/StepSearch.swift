@@ -73,6 +73,10 @@ struct StepSearch {
             abs(shift - pace) > max(3 * noise, 3 * spread), excesses.allSatisfy({ $0 / (shift - pace) > 0.4 }),
             let step = step(at: start, days: 1, by: shift - pace)
         else { return nil }
+        // The first week has no changes, so a few busy days would be the majority of those that are known.
+        guard start >= 7 || known(start..<start + 7).count(where: { ($0 - pace) / (shift - pace) > 0.5 }) >= 4 else {
+            return nil
+        }
         return (step, abs(known(start..<start + 7).reduce(0) { $0 + $1 - pace }))
     }
 

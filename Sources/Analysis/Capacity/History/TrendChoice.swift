@@ -24,7 +24,9 @@ struct TrendChoice {
         for days in Self.periods where 4 * days <= 3 * series.span && 2 * days >= 3 * steps.purgeInterval {
             consider(series.last(days: days), of: series.span, swing: swing)
         }
-        if trend.slope > trend.error { rivals.append((.hiddenByNoise, trend.steeper)) }
+        // A noisy series may be growing even if its trend is flat.
+        let mayHideGrowth: Bool = 365 * trend.error > 0.02 * trend.level
+        if trend.slope > trend.error || mayHideGrowth { rivals.append((.hiddenByNoise, trend.steeper)) }
     }
 
     /// Whether an order can rest on the trend: the recorded peaks have risen with it, and it is not fading out.
