@@ -1,4 +1,5 @@
 import LoadSimulator
+import ModelFile
 import ScratchModels
 import Statistics
 import SystemModel
@@ -69,6 +70,39 @@ struct AssumptionTests {
         #expect(!UndecidedLimits(plan(model), months: 0).names.contains(.network))
         #expect(try UndecidedLimits(plan(busy.capacity("demand.peak=1.2x")), months: 0).names.contains(.network))
         #expect(try busy.violation() == nil && busy.violation("demand.hardware.workerBandwidth=1Gbit/s") != nil)
+    }
+
+    @Test func writesRefuteTheDefaultFsyncTimeOnlyUnderTheirOwnPolicy() throws {
+        let busy: TroubledCluster = try cluster(
+            rates: [90_000, 90_000, 90_000], command: "set", perCall: ["used_cpu_user": 6e-6])
+        #expect(try !busy.capacity("appendonly=yes", "appendfsync=always").demand.refutesFsyncTime)
+        try busy.files.write("cluster-enabled yes\nappendonly yes\nappendfsync always\n", to: "redis.conf")
+        let model: CapacityModel = try busy.capacity()
+        #expect(try model.demand.refutesFsyncTime && !thread(of: model).isExceeded)
+        #expect(model.openAssumptions == [.fsyncTime])
+        #expect(try busy.violation("environment.disk.sync=2ms")?.name == .thread)
+    }
+
+    @Test func writesRefuteTheDefaultLinkOfTheirOwnNFSServer() throws {
+        let busy: TroubledCluster = try cluster(
+            rates: [5000, 5000, 5000], command: "set",
+            perCall: ["total_net_input_bytes": 10_000, "master_repl_offset": 10_000])
+        try busy.files.write("cluster-enabled yes\nappendonly yes\n", to: "redis.conf")
+        var model: SystemModel = try busy.loaded(["environment.storage=nfs"]).model
+        #expect(model.workload?.demand.refutesStorageLink == false)
+        model.dropRefutedStorage()
+        let capacity: CapacityModel = try #require(CapacityModel(model))
+        #expect(capacity.carriedTraffic(of: .storageLink) >= 150e6)
+        #expect(!capacity.limits(capacity.demand).contains { $0.name == .storageBandwidth && $0.isViolated })
+    }
+
+    @Test func theLatencyThatIsShownDecidesAboutTodaysLoad() throws {
+        for (target, isMet) in [("5ms", true), ("1us", false)] {
+            let model: CapacityModel = try cluster(rates: [50, 50, 50]).capacity("demand.expect.latency.p99=\(target)")
+            let study: LoadStudy = try #require(LoadStudy(model, at: model.demand, seed: 1, runCount: 1))
+            let today: LoadStudy.Answers = try #require(study.answers())
+            #expect([0.97, 1.03].allSatisfy { (study.reconciling($0, with: today) >= 1) == isMet })
+        }
     }
 
     @Test func aWriteIsNoLargerThanTheTrafficAllows() throws {

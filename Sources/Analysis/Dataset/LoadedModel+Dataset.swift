@@ -11,10 +11,23 @@ extension LoadedModel {
         return withHistory.withWorkloadDerived
     }
 
+    /// Whether the input may ask about another storage or AOF policy than that of the running servers.
+    private var changesStorage: Bool {
+        demand?.origin(of: "server.fsyncTime") == .option || editable.isPatched
+            || ["appendonly", "appendfsync"].contains {
+                givenDirectives.contains($0) && !locations.isInFile(directive: $0)
+            }
+            || model.environment.provenance.contains { setting in
+                ValueOrigin(setting.source) == .option
+                    && ["storage", "nfs.", "disk."].contains(where: setting.path.hasPrefix)
+            }
+    }
+
     private var withWorkloadDerived: LoadedModel {
         var model = model
         model.workload = workload
         model.dropRefutedLink()
+        if !changesStorage { model.dropRefutedStorage() }
         let loaded = withDerivedSettings(demand == nil ? model : model.withWorkloadApplied)
         guard case .kubernetes(let deployment) = model.deployment else { return loaded }
         let share = deployment.coreShare(besideBusy: model.environment.process.busyNeighbours)

@@ -65,7 +65,8 @@ extension InputDraft {
     /// The time and any stalls were measured on today's storage, so they do not hold for another.
     mutating func forgetMeasuredFsyncTime() {
         let option = "demand.server.fsyncTime=0s"
-        let isMeasured: Bool = demand.server.fsyncTime > 0 || demand.observed.servers.contains(where: \.delaysFsyncs)
+        let isMeasured: Bool =
+            demand.isMeasured || demand.server.fsyncTime > 0 || demand.observed.servers.contains(where: \.delaysFsyncs)
         if isMeasured, !overrides.contains(option) { overrides.append(option) }
     }
 

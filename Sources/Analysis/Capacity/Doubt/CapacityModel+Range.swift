@@ -37,7 +37,7 @@ extension CapacityModel {
     /// The factors for costs that were measured at the load in question, and for default costs.
     private static let leastUncertainty: Double = 1.3
     private static let defaultUncertainty: Double = 2
-    private static let mostUncertainty: Double = 4
+    static let mostUncertainty: Double = 4
     /// The further factor if the turns of the event loop were not counted.
     private static let uncountedTurns: Double = 1.1
 

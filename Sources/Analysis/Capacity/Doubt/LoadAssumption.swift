@@ -1,7 +1,7 @@
 import DiscreteEvent
 import RedisCluster
 import Statistics
-import SystemModel
+package import SystemModel
 
 /// Something besides the thread's speed that a limit depends on, and that the input does not show.
 package enum LoadAssumption: Sendable {
@@ -29,7 +29,7 @@ package enum LoadAssumption: Sendable {
             best.server.byteTime = 0
         case .pooledConnections: best.sharesConnections = true
         case .fsyncTime:
-            best.server.fsyncTime = Self.fastestFsync
+            best.server.fsyncTime = min(Self.fastestFsync, demand.refutesFsyncTime ? demand.server.fsyncTime : 1)
             best.server.fsyncSpread = 1
         case .fsyncSpread: best.server.fsyncSpread = 1
         case .workerLink: best.hardware.workerBandwidth = max(demand.hardware.workerBandwidth, Self.fastestLink)
@@ -66,8 +66,20 @@ extension CapacityModel {
     /// The assumptions that widen the ranges. A typed workload is judged by its stated values.
     var openAssumptions: [LoadAssumption] { threadAssumptions.filter { demand.isMeasured || $0 == .ioThreads } }
 
+    /// False if every limit is judged by its estimate.
+    package var mayHaveUndecidedLimits: Bool { demand.isMeasured || !openAssumptions.isEmpty }
+
+    /// The workload at the favourable end of the thread's speed, and of every open assumption.
+    package var favourableDemand: Demand {
+        guard demand.isMeasured else { return demand.favoured(by: openAssumptions) }
+        let links: [LoadAssumption] = [.network, .storageBandwidth].compactMap(assumedLink)
+        let speedUp: Double = demand.hasTypedCosts ? 1 : range(around: 1).high
+        return demand.favoured(by: openAssumptions + links).withCosts(times: 1 / speedUp)
+    }
+
     private var fsyncAssumption: LoadAssumption? {
         guard model.conf.appendOnly, model.conf.appendFsync == .always, demand.writes.value > 0 else { return nil }
+        if demand.refutesFsyncTime { return .fsyncTime }
         if demand.server.fsyncTime > 0 { return isFsyncSpreadAssumed ? .fsyncSpread : nil }
         return isEstimated(site.onNFS ? "nfs.commit" : "disk.sync") ? .fsyncTime : nil
     }
@@ -139,8 +151,9 @@ extension CapacityModel {
         let shift: Double = demand.isMeasured ? Self.latencyShift : 1
         guard !assumptions.isEmpty else { return range(around: factor * shift) }
         var lowest: Double = factor
-        if assumptions.contains(.fsyncSpread) {
+        if assumptions.contains(.fsyncSpread) || demand.refutesFsyncTime {
             var worst: Demand = demand
+            if demand.refutesFsyncTime { worst.server.fsyncTime *= Demand.longestFsyncOverEstimate }
             worst.server.fsyncSpread = spreadOfDisk
             lowest = min(factor, limit(of: worst))
         }

@@ -28,9 +28,12 @@ package struct UndecidedLimits: Sendable {
     package var isEmpty: Bool { names.isEmpty }
 
     package init(_ plan: CapacityPlan, months: Double) {
-        let model: CapacityModel = plan.model
+        self.init(plan.model, limits: plan.limits, months: months)
+    }
+
+    package init(_ model: CapacityModel, limits: [LimitForecast], months: Double) {
         let amounts: Demand = model.demand.largest(within: months)
-        throughput = Throughput(plan, at: amounts, months: months)
+        throughput = Throughput(model, limits: limits, at: amounts, months: months)
         if let throughput, Self.isUndecided(throughput, in: model) {
             isThroughputUndecided = true
             names = [.thread, .latency]
@@ -66,7 +69,7 @@ package struct UndecidedLimits: Sendable {
         guard model.demand.isMeasured, !model.demand.hasTypedCosts || !model.openAssumptions.isEmpty else {
             return false
         }
-        if 2 * throughput.range.low <= needed { return true }
+        if 2 * throughput.range.low <= needed || model.demand.refutesFsyncTime { return true }
         // Only the whole range passes a load that the servers have not been seen to carry.
         return !throughput.isReached && needed > sameLoad * (model.measuredFactor ?? 0)
     }
@@ -75,22 +78,22 @@ package struct UndecidedLimits: Sendable {
     private static func doubtedLinks(of model: CapacityModel, at amounts: Demand) -> [LimitUse] {
         model.limits(amounts).filter { limit in
             guard let link = model.assumedLink(behind: limit.name) else { return false }
-            let carried: Double = link == .workerLink ? model.demand.hardware.carriedTraffic : 0
+            let carried: Double = model.carriedTraffic(of: link)
             return limit.isViolated || (carried > 0 && limit.use > sameLoad * carried)
         }.sorted { $0.ratio > $1.ratio }
     }
 }
 
 extension UndecidedLimits.Throughput {
-    fileprivate init?(_ plan: CapacityPlan, at amounts: Demand, months: Double) {
-        let limits: [LimitForecast] = plan.limits.filter { $0.factorInterval != nil }
+    fileprivate init?(_ model: CapacityModel, limits all: [LimitForecast], at amounts: Demand, months: Double) {
+        let limits: [LimitForecast] = all.filter { $0.factorInterval != nil }
         let ranges: [Interval] = limits.compactMap(\.factorInterval)
-        let isSaturated: Bool = plan.now.flatMap(plan.model.busyThreadLimits).contains(where: \.isViolated)
-        guard plan.model.demand.requests > 0, !isSaturated, let estimate = limits.map(\.factor).min(),
+        let isSaturated: Bool = model.uses(model.demand).flatMap(model.busyThreadLimits).contains(where: \.isViolated)
+        guard model.demand.requests > 0, !isSaturated, let estimate = limits.map(\.factor).min(),
             let low = ranges.map(\.low).min(), let high = ranges.map(\.high).min()
         else { return nil }
         self.init(
-            needed: amounts.requests / plan.model.demand.requests, estimate: estimate,
+            needed: amounts.requests / model.demand.requests, estimate: estimate,
             range: Interval(low: low, high: high))
         // Growing data can end the latency target before the requests do.
         if !isReached, limits.contains(where: { $0.isReached(within: months) }) { return nil }

@@ -149,6 +149,14 @@ package struct LoadStudy {
         return Summary(factors).map { clampingInterval($0.meanEstimate(), 0, .infinity) }
     }
 
+    /// The search and the runs at today's load have their own noise. Near the limit, those runs decide on which side
+    /// of it today's load is, because theirs is the latency that is shown.
+    func reconciling(_ largestFactor: Double, with today: Answers) -> Double {
+        guard today.expected.value <= expectations.latency * 1e9 else { return min(largestFactor, 0.99) }
+        let keepsUp: Bool = today.failed.value <= 1 - expectations.availability && setup.saturatingFactor ?? 0 > 1
+        return keepsUp ? max(largestFactor, 1) : largestFactor
+    }
+
     /// The result of each run; nil if the study is stopped.
     private func resultsOfRuns<Result>(_ run: (Int) -> Result) -> [Result]? {
         var results: [Result] = []

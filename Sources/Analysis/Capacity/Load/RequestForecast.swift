@@ -66,9 +66,10 @@ package struct RequestForecast: Sendable {
         guard let today = study(at: demand), let saturatingFactor = today.setup.saturatingFactor,
             let thread = model.limits(demand, .server).first(where: { $0.name == .thread }),
             let answers = today.answers(),
-            let factor = today.largestFactor(distant: distant, observe: { tried.append(($0, $1)) })
+            let found = today.largestFactor(distant: distant, observe: { tried.append(($0, $1)) })
         else { return nil }
-        let isClose: Bool = [1, rival].contains { max($0, factor.value) < Self.errorOfShortRun * min($0, factor.value) }
+        let factor: Double = today.reconciling(found.value, with: answers)
+        let isClose: Bool = [1, rival].contains { max($0, factor) < Self.errorOfShortRun * min($0, factor) }
         if runs == nil, isClose,
             let exact = Self(
                 model, seed: seed, effort: .runs(Self.usualRuns, months: 0), rival: rival, shouldStop: shouldStop)
@@ -76,26 +77,26 @@ package struct RequestForecast: Sendable {
             self = exact
             return
         }
-        let highest: Double = factor.value * demand.requests
+        let highest: Double = factor * demand.requests
         let byTraffic: Double? = LimitForecast.firstMonth { demand.after(months: $0).requests > highest }
         // The first run repeats below, so its own deviation from the mean must not count as an effect of the data.
         let met: Double = tried.filter { $0.nanoseconds <= demand.expectations.latency * 1e9 }.map(\.factor).max() ?? 0
         let early: Double? = Self.lastMonth(of: demand, in: 0...(byTraffic ?? .infinity)) {
-            study(at: $0)?.use(at: 0.95 * min(1, met / factor.value)) ?? 0 <= 1
+            study(at: $0)?.use(at: 0.95 * min(1, met / factor)) ?? 0 <= 1
         }
         let range: Interval =
-            runs == nil
-            ? model.range(around: factor.value)
-            : model.latencyRange(around: factor.value, seed: seed, shouldStop: shouldStop)
+            runs == nil && factor > CapacityModel.mostUncertainty
+            ? model.range(around: factor)
+            : model.latencyRange(around: factor, seed: seed, shouldStop: shouldStop)
         limit = LimitForecast(
-            limit: LimitUse(latency: answers, of: demand), factor: factor.value,
+            limit: LimitUse(latency: answers, of: demand), factor: factor,
             factorInterval: range,
             months: early ?? byTraffic)
         isReachedEarly = early != nil
         threadLoad = thread.ratio
         latency = thread.ratio < 1 ? answers.expected.value / 1e9 : .infinity
         highestTraffic = highest
-        utilization = factor.value / saturatingFactor
+        utilization = factor / saturatingFactor
         latencyByLoad = ([(1, answers.expected.value)] + tried).sorted { $0.factor < $1.factor }
         self.answers = runs == nil ? answers : today.widening(answers, forThroughputWithin: model.uncertainty(at: 1))
     }

@@ -1,4 +1,3 @@
-import ClusterModel
 import DiscreteEvent
 import RedisCluster
 package import SystemModel
@@ -281,7 +280,7 @@ extension CapacityModel {
             LimitUse(
                 name: .storageBandwidth, subject: "network link of the NFS server, all servers together",
                 consequence: "disk I/O slows down on every server", kind: .hard, unit: .bytesPerSecond, use: written,
-                capacity: min(demand.hardware.storageBandwidth, AppendOnlyStorage.nfsBytesPerSecond))
+                capacity: storageThroughput)
         ]
         // With `always`, waiting writes share a commit. That raises latency instead, which the simulation finds.
         if nfs.export == .sync, model.conf.appendOnly, model.conf.appendFsync == .everysec {

@@ -11,19 +11,25 @@ package struct CapacityVerdict: Sendable {
         _ model: CapacityModel, seed: UInt64, effort: RequestForecast.Effort,
         shouldStop: @escaping () -> Bool = { false }
     ) {
-        var formulas: [LimitForecast] = LimitForecast.all(of: model)
-        if case .runs = effort { formulas = formulas.map(model.widened) }
+        let formulas: [LimitForecast] = LimitForecast.all(of: model).map(model.widened)
         let demand: Demand = model.demand
         let first: LimitForecast? = formulas.mostUrgent
         var atFirst: Demand = demand.scaled(by: min(1e6, max(1, first?.factor ?? 1)))
         if let months = first?.months { atFirst = demand.largest(within: months) }
+        let rival: Double = atFirst.requests / demand.requests
         var isNeeded: Bool = demand.requests > 0
         if isNeeded, case .quick = effort {
             var study = LoadStudy(model, at: atFirst, seed: seed, runCount: 1)
             study?.maxRoundTrips = RequestForecast.roundTripsOfShortRun
-            isNeeded = first?.limit.isViolated != true && study?.use(at: RequestForecast.errorOfShortRun) ?? 0 > 1
+            var factor: Double = RequestForecast.errorOfShortRun
+            var isSettled: Bool = first?.limit.isViolated == true
+            if model.mayHaveUndecidedLimits {
+                // The low end of the latency's range counts too.
+                factor *= max(1, model.uncertainty(at: CapacityModel.mostUncertainty) / rival)
+                isSettled = isSettled && first?.limit.isFatal == true
+            }
+            isNeeded = !isSettled && study?.use(at: factor) ?? 0 > 1
         }
-        let rival: Double = atFirst.requests / demand.requests
         requests =
             isNeeded ? RequestForecast(model, seed: seed, effort: effort, rival: rival, shouldStop: shouldStop) : nil
         limits = (formulas + [requests?.limit].compactMap(\.self)).sorted { $0.factor < $1.factor }

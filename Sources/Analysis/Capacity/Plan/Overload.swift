@@ -6,6 +6,9 @@ package struct Overload: Sendable, Equatable {
     /// The size of the dataset is unknown, and the limit is exceeded with as much data as `maxmemory` allows.
     package let isAssumed: Bool
 
+    /// The limit holds at the favourable end of the assumptions behind it.
+    package let mayFit: Bool
+
     /// The cluster fails, and is not merely in doubt.
     package var isCertain: Bool { limit.isFatal && !isAssumed }
 
@@ -13,14 +16,31 @@ package struct Overload: Sendable, Equatable {
     package init?(_ model: SystemModel) {
         guard let workload = model.workload else { return nil }
         let limits: [LimitUse]?
+        var certain: [LimitUse]?
         if workload.isSizeKnown {
-            limits = CapacityModel(model)?.limits(workload.demand)
+            let capacity: CapacityModel? = CapacityModel(model)
+            limits = capacity?.limits(workload.demand)
+            certain = capacity?.violatedAtBothEnds(limits ?? [])
         } else {
             guard let workloadModel = WorkloadModel(model), let fullest = workloadModel.fullest else { return nil }
             limits = workloadModel.limitsOfAssumedDataset(at: fullest)
         }
         guard let worst = limits?.worstViolation else { return nil }
-        limit = worst
+        limit = certain?.worstViolation ?? worst
+        mayFit = certain?.isEmpty == true
         isAssumed = !workload.isSizeKnown
+    }
+}
+
+extension CapacityModel {
+    fileprivate func violatedAtBothEnds(_ limits: [LimitUse]) -> [LimitUse] {
+        let violated: [LimitUse] = limits.filter(\.isViolated)
+        func isEstimated(_ limit: LimitUse) -> Bool {
+            [.thread, .workerCPU].contains(limit.name) || assumedLink(behind: limit.name) != nil
+        }
+        guard violated.contains(where: isEstimated), mayHaveUndecidedLimits else { return violated }
+        let best: CapacityModel = replacingDemand(by: favourableDemand)
+        let remaining: [LimitUse.Name] = best.limits(best.demand).filter(\.isViolated).map(\.name)
+        return violated.filter { !isEstimated($0) || remaining.contains($0.name) }
     }
 }

@@ -71,6 +71,7 @@ package enum ModelReader {
         }
         try loaded.addHistory(input.history, of: directory)
         loaded.useStatedDate(with: input.history)
+        loaded.noteStorage(among: input.overrides)
         return loaded.demand == nil ? loaded.withoutDemand : loaded
     }
 
@@ -121,5 +122,15 @@ package enum ModelReader {
                 entry("apiVersion", text(FileHeader.apiVersion)), entry("kind", text("Environment")),
                 entry("metadata", metadata),
             ]), location: location)
+    }
+}
+
+extension LoadedModel {
+    /// Records that NFS comes from `--set`, because the workload may then have been measured on local disks.
+    fileprivate mutating func noteStorage(among overrides: [String]) {
+        guard model.isOnNFS, workloadReplies != nil || demand?.server.measuredAt ?? 0 > 0,
+            overrides.contains(where: { $0.hasPrefix("environment.storage=") })
+        else { return }
+        model.environment.provenance.append(.init(path: "storage", value: "nfs", source: "--set"))
     }
 }

@@ -27,6 +27,8 @@ package struct FindingLocations: Sendable {
         model = directory.files.keys.sorted().first.map { .start(of: $0) } ?? directory.location
     }
 
+    package func isInFile(directive name: String) -> Bool { directives.contains { $0.name == name } }
+
     /// The location of its first object; else of the directive that it mentions; else the model's first file.
     package func location(of finding: Finding) -> InputLocation {
         let object = finding.object.split(separator: ",").first.map(String.init) ?? finding.object

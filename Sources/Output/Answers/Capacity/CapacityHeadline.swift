@@ -23,7 +23,7 @@ struct CapacityHeadline {
         self.months = months
         self.replaced = replaced
         self.unordered = unordered
-        doubts = DoubtText(plan: plan, undecided: UndecidedLimits(plan, months: months), months: months)
+        doubts = DoubtText(plan, months: months)
     }
 
     var undecidedLimits: Set<LimitUse.Name> { doubts.undecided.names.union(unordered?.undecided.names ?? []) }

@@ -77,7 +77,7 @@ package struct CapacityRequest {
         result.cache = CacheText(model, limits: plan.limits, months: months)?.summary
         let order = purchase.map {
             OrderText(
-                purchase: $0, plan: basis.plan, months: months, isDecided: isDecided,
+                purchase: $0, plan: basis.plan, months: months, isDecided: isDecided, omitsLimits: basis.doubts != nil,
                 start: model.demand.asOf ?? loaded.today,
                 failingEvents: report.failingEvents ?? [], breakingPoints: report.eventLimits)
         }
@@ -197,6 +197,11 @@ package struct CapacityRequest {
         }
         var measured = try measure(loaded.demand ?? DemandReader.read(overrides: []))
         let changesStorage = input.overrides.contains { $0.hasPrefix("storage=") }
+        if changesStorage, measured.demand.origin(of: "server.fsyncTime") != .option {
+            measured.demand.server.fsyncTime = 0
+            measured.demand.provenance.removeAll { $0.path == "server.fsyncTime" }
+            measured.demand.provenance.append(.init(path: "server.fsyncTime", value: "0s", source: "--set"))
+        }
         if changesStorage { measured.demand.forgetMeasuredStorage() }
         // The measurement shows better which part of a history's memory is not keys.
         measured.demand.historyUse?.fixedMemory = 0

@@ -20,6 +20,8 @@ struct CureText {
     let amounts: Demand
     /// The day from which the months count.
     let start: CivilDate?
+    /// An undecided limit is left out, so the margin is unknown.
+    var omitsLimits: Bool = false
 
     private var change: Sizes { option.change.sizes }
     private var model: SystemModel { today.model.model }
@@ -52,13 +54,21 @@ struct CureText {
             guard case .slower = regression.effect else { continue }
             cure.slowerEvents = (cure.slowerEvents ?? []) + [regression.kind.rawValue]
         }
-        cure.headroomPercent = ((option.factor - 1) * 100).finite(decimals: 0)
+        if !omitsLimits { cure.headroomPercent = ((option.factor - 1) * 100).finite(decimals: 0) }
         if option.isReadBack, option.model.model.zones.count > 1 { cure.holdsWithoutZone = zoneProblem == nil }
         if let cost = today.cost(after: option.change), let current = today.cost {
             cure.monthlyCost = cost.rounded(decimals: 2)
             cure.addedMonthlyCost = (cost - current).rounded(decimals: 2)
         }
         return cure
+    }
+
+    /// The option for a cluster that does not survive these events even today.
+    func cure(failing events: [String]) -> CapacityCure {
+        var warned: CapacityCure = cure
+        guard restartsServers, events.contains(FaultKind.rollingRestart.rawValue) else { return warned }
+        warned.risk += "; fix rolling-restart first, because the cluster does not survive it today"
+        return warned
     }
 
     // MARK: The change

@@ -7,12 +7,27 @@ import Wording
 
 /// Describes the assumptions behind the limits of the load: their ends, and the measurement or setting that decides.
 struct DoubtText {
-    let plan: CapacityPlan
+    private let model: CapacityModel
+    private let limits: [LimitForecast]
+    private var pendingPods: Int = 0
     let undecided: UndecidedLimits
     let months: Double
 
-    private var model: CapacityModel { plan.model }
-    private var demand: Demand { plan.model.demand }
+    init(_ plan: CapacityPlan, months: Double) {
+        (model, limits, pendingPods) = (plan.model, plan.limits, plan.pendingPods)
+        undecided = UndecidedLimits(plan, months: months)
+        self.months = months
+    }
+
+    /// For today's workload, outside a capacity report.
+    init(_ model: CapacityModel, limits: [LimitForecast]) {
+        self.model = model
+        self.limits = limits
+        undecided = UndecidedLimits(model, limits: limits, months: 0)
+        months = 0
+    }
+
+    private var demand: Demand { model.demand }
 
     /// Why the verdict is unknown, without a final period; nil if all limits are decided.
     var reason: String? {
@@ -20,9 +35,9 @@ struct DoubtText {
         if undecided.isThroughputUndecided, let throughput = undecided.throughput {
             parts.append(([ends(of: throughput)] + nextSteps(for: throughput)).joined(separator: ". "))
         }
-        if plan.pendingPods > 0 {
+        if pendingPods > 0 {
             parts.append(
-                "no worker takes \(Phrase.count(plan.pendingPods, "pod")) that the workload needs. Run rehearse check "
+                "no worker takes \(Phrase.count(pendingPods, "pod")) that the workload needs. Run rehearse check "
                     + "for the reason")
         }
         return parts.isEmpty ? nil : parts.joined(separator: ". Also, ")
@@ -45,7 +60,17 @@ struct DoubtText {
                         + "persistent ones with --set demand.reconnects=0%")
             }
         }
-        return (sentences + [assumedLink, droppedSize].compactMap(\.self)).map { "\($0)." }
+        return (sentences + [assumedLink, droppedSize, droppedFsyncTime].compactMap(\.self) + droppedLinks).map {
+            "\($0)."
+        }
+    }
+
+    /// The measurements or settings that would narrow the ranges, without final periods.
+    var decidingSteps: [String] {
+        let links: [String] = limits.filter { $0.factor < 2 }.compactMap { forecast in
+            model.assumedLink(behind: forecast.limit.name).map { "The link is assumed. \(text(of: $0))" }
+        }
+        return (undecided.throughput.map(nextSteps) ?? []) + links.prefix(1)
     }
 
     // MARK: Throughput
@@ -70,14 +95,16 @@ struct DoubtText {
     private func nextSteps(for throughput: UndecidedLimits.Throughput) -> [String] {
         let assumptions: [String] = model.threadAssumptions.map(text)
         guard assumptions.isEmpty, demand.isMeasured, !demand.hasTypedCosts else { return assumptions }
-        guard let measured = model.measuredFactor else { return ["Measure at the busiest hour with --from HOST:PORT"] }
+        guard let measured = model.measuredFactor else {
+            return ["Measure at the busiest hour with capacity --from HOST:PORT"]
+        }
         let target: Double = min(throughput.needed, throughput.estimate)
         let hasCosts: Bool = demand.server.turnTime != nil
         if hasCosts, target < 1.1 * measured { return [] }
         // At a third of the limit, the range is nearly as narrow as it gets.
         let next: String = requests(min(target, max(target / 3, (hasCosts ? 3 : 1) * measured)))
         let basis: String = hasCosts ? "was measured at \(requests(measured)) a second" : "is a default"
-        return ["The cost of a request \(basis): measure again at \(next) or more, with --from HOST:PORT"]
+        return ["The cost of a request \(basis): measure again at \(next) or more, with capacity --from HOST:PORT"]
     }
 
     private func text(of assumption: LoadAssumption) -> String {
@@ -89,10 +116,10 @@ struct DoubtText {
             "The clients may share connections, which is far cheaper than the assumed pool: add --set "
                 + "demand.sharedConnections=true or false"
         case .fsyncTime:
-            "The time of an fsync is assumed: measure it with --from HOST:PORT, or set environment."
+            "The time of an fsync is assumed: measure it with capacity --from HOST:PORT, or set environment."
                 + (model.site.onNFS ? "nfs.commit" : "disk.sync")
         case .fsyncSpread:
-            "The spread of the fsyncs is assumed: measure it with --from HOST:PORT, or set "
+            "The spread of the fsyncs is assumed: measure it with capacity --from HOST:PORT, or set "
                 + "demand.server.fsyncSpread (p99 / median)"
         case .workerLink: "State its speed, as in --set demand.hardware.workerBandwidth=10Gbit/s"
         case .storageLink: "State its speed, as in --set demand.hardware.storageBandwidth=10Gbit/s"
@@ -106,8 +133,8 @@ struct DoubtText {
     private func text(of link: LoadAssumption, _ use: LimitUse) -> String {
         let need: String = "the \(use.subject) needs \(gigabits(use.use))"
         let fastest: String = gigabits(LoadAssumption.fastestLink)
-        let carried: Double = demand.hardware.carriedTraffic
-        guard link == .workerLink, carried > 0 else {
+        let carried: Double = model.carriedTraffic(of: link)
+        guard carried > 0 else {
             return "\(need), and its link may have from \(gigabits(use.capacity)) to \(fastest). \(text(of: link))"
         }
         return "\(need). The measured traffic refutes the default link of 1 Gbit/s, so the link may have from "
@@ -115,7 +142,7 @@ struct DoubtText {
     }
 
     private var assumedLink: String? {
-        for forecast in plan.limits where forecast.isReached(within: months) {
+        for forecast in limits where forecast.isReached(within: months) {
             let limit: LimitUse = forecast.limit
             guard !undecided.names.contains(limit.name), let link = model.assumedLink(behind: limit.name) else {
                 continue
@@ -123,6 +150,25 @@ struct DoubtText {
             return "The link of \(gigabits(limit.capacity)) is assumed. \(text(of: link))"
         }
         return nil
+    }
+
+    /// The text of an undecided link says this itself.
+    private var droppedLinks: [String] {
+        let links: [(link: LoadAssumption, owner: String)] = [
+            (.workerLink, "a worker"), (.storageLink, "the NFS server"),
+        ]
+        return links.compactMap { link, owner in
+            let carried: Double = model.carriedTraffic(of: link)
+            guard carried > 0, !undecided.links.contains(where: { $0.link == link }) else { return nil }
+            return "The link of \(owner) carries \(gigabits(carried)), which refutes the default of 1 Gbit/s. "
+                + text(of: link)
+        }
+    }
+
+    private var droppedFsyncTime: String? {
+        guard demand.refutesFsyncTime else { return nil }
+        let longest: String = Phrase.duration(Demand.longestFsyncOverEstimate * demand.server.fsyncTime * 1e9)
+        return "The measured writes refute the default time of an fsync: it takes at most \(longest)"
     }
 
     private var droppedSize: String? {

@@ -14,7 +14,8 @@ struct OrderBasis {
         outlook = max(months, Purchase.outlook)
         // If nothing is reached in the planning period, an order looks further ahead.
         let period: Double = estimated.limits.contains { $0.isReached(within: months) } ? months : outlook
-        let undecided = UndecidedLimits(estimated, months: period)
+        let text = DoubtText(estimated, months: period)
+        let undecided: UndecidedLimits = text.undecided
         guard
             estimated.limits.contains(where: { undecided.names.contains($0.limit.name) && $0.isReached(within: period) }
             )
@@ -23,7 +24,7 @@ struct OrderBasis {
             doubts = nil
             return
         }
-        doubts = DoubtText(plan: estimated, undecided: undecided, months: period)
+        doubts = text
         plan = CapacityPlan(
             estimated.model.replacingDemand(by: undecided.favourable(estimated.model.demand)), seed: estimated.seed,
             runCount: estimated.runCount, months: months, isBrief: true, shouldStop: shouldStop)

@@ -14,6 +14,8 @@ struct OrderText {
     let months: Double
     /// False if the input does not show whether the cluster fits.
     let isDecided: Bool
+    /// The order leaves out an undecided limit, so it can promise no room.
+    let omitsLimits: Bool
     /// The day from which the months count; nil if it is not known.
     let start: CivilDate?
     /// The IDs of the events that today's cluster does not survive, whatever its workload is.
@@ -46,10 +48,12 @@ struct OrderText {
     }
 
     private func text(of option: SizeOption) -> CureText {
-        CureText(option: option, today: today, amounts: demand.largest(within: period), start: start)
+        CureText(
+            option: option, today: today, amounts: demand.largest(within: period), start: start,
+            omitsLimits: omitsLimits)
     }
 
-    var cures: [CapacityCure]? { purchase.order?.options.map { text(of: $0).cure } }
+    var cures: [CapacityCure]? { purchase.order?.options.map { text(of: $0).cure(failing: failingEvents) } }
 
     var order: CapacityOrder {
         var order = CapacityOrder(
@@ -132,6 +136,7 @@ struct OrderText {
     }
 
     private func duration(_ cure: CapacityCure) -> String? {
+        guard !omitsLimits else { return "That clears only the known limits, and an undecided one may need more." }
         guard let months = cure.months else {
             return room(of: cure).map { "That leaves \($0)." }
         }
@@ -192,6 +197,7 @@ struct OrderText {
 
     private func deferral(_ cure: CapacityCure) -> String {
         let step: String = "A free setting defers the order: \(cure.order)."
+        guard !omitsLimits else { return step }
         guard let months = cure.months else {
             return "\(step) The cluster then fits\(room(of: cure).map { ", with \($0)" } ?? "")."
         }
@@ -245,7 +251,8 @@ struct OrderText {
     private var margin: String {
         let peak = demand.peak.factor > 1 ? "the peak" : "the workload"
         let when = period > 0 ? " in \(Phrase.months(period))" : ""
-        let basis = "After this order, there is room for \(peak)\(when), even with one \(worker) fewer"
+        let room: String = omitsLimits ? "the known limits leave room" : "there is room"
+        let basis = "After this order, \(room) for \(peak)\(when), even with one \(worker) fewer"
         let percent = "\(Digits.shortest(demand.headroom * 100, 1)) %"
         guard purchase.order?.headroom == demand.headroom else {
             return "\(basis). No sizes add a margin of \(percent) to that."

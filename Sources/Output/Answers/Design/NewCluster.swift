@@ -63,11 +63,38 @@ struct NewCluster {
     /// The workload at the requested time, and at its peak.
     private var demand: Demand { settings.inputs.demand.atPeak.after(months: request.months ?? 0) }
 
-    func answer() throws -> GoalOutput {
-        let sample = writer.form.sample
-        let space = DesignSpace(
+    private func designs(for demand: Demand) throws -> DesignSpace {
+        let sample: LoadedModel = writer.form.sample
+        return DesignSpace(
             like: sample.model, directives: try sample.sizingDirectives(), demand: demand, fixed: settings.fixed,
             latency: LatencyCheck(seed: goalGate.seed))
+    }
+
+    /// A design for a measured workload is undecided if it may be too small, or if half of its shards may do.
+    private func addDoubts(about best: FileEvaluator.Proof, in space: DesignSpace, to answer: inout GoalOutput) throws {
+        guard let model = CapacityModel(best.written.loaded.model)?.replacingDemand(by: demand),
+            model.mayHaveUndecidedLimits
+        else { return }
+        let text = DoubtText(model, limits: CapacityVerdict(model, seed: goalGate.seed, effort: .quick).limits)
+        var doubt: String? = text.reason.map { "It may be too small: \($0)." }
+        if doubt == nil, let estimated = space.designs.map(\.layout.shards).min(), estimated >= 6,
+            let fewest = try designs(for: model.favourableDemand).designs.map(\.layout.shards).min(),
+            2 * fewest <= estimated
+        {
+            doubt = (["As few as \(fewest) shards may do"] + text.decidingSteps).joined(separator: ". ") + "."
+        }
+        guard let doubt else { return }
+        answer.result.answer += " \(doubt)"
+        guard demand.isMeasured else { return }
+        answer.result.outcome = .undecided
+        let condition = OverviewResult.Condition(
+            id: "full", cluster: model.model.name, verdict: .undecided,
+            found: "the number of shards depends on an assumption", allowed: "nothing is full")
+        answer.result.gate = OverviewResult.Gate(best.judgement.conditions + [condition])
+    }
+
+    func answer() throws -> GoalOutput {
+        let space: DesignSpace = try designs(for: demand)
         if space.designs.isEmpty, space.tooSmall.isEmpty {
             throw UsageError(
                 "--goal: no layout matches these numbers. The worker count must be a multiple of the zone count or "
@@ -91,6 +118,7 @@ struct NewCluster {
             let gibibytes = best.design.cost[2]
             answer.result.answer =
                 "The cheapest design \(claim) has \(best.design.layout.summary): \(cores) cores and \(gibibytes) GiB."
+            try addDoubts(about: best, in: space, to: &answer)
             if answer.isInterrupted { answer.result.notes.append("Interrupted during the search for a safer design.") }
         } else if answer.isInterrupted {
             describe(unproven: evaluator.screened, in: &answer)

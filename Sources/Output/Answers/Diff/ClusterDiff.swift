@@ -10,6 +10,7 @@ import Results
 import SafeChanges
 import Survival
 import SystemModel
+import Wording
 
 /// One version of one cluster.
 struct DiffSide {
@@ -21,6 +22,7 @@ struct DiffSide {
     /// Findings besides those of the model.
     var findings: [Finding] = []
     var limits: [LimitForecast] = []
+    var doubt: LimitDoubt?
     /// The result of `--fail-on clients:LIMIT`, if it was given.
     var clientCondition: OverviewResult.Condition?
 }
@@ -29,6 +31,7 @@ extension DiffSide {
     init(_ report: OverviewReport) {
         self.init(overview: report.overview, loaded: report.loaded, year: report.year, limits: report.limits)
         clientCondition = report.clientCondition
+        doubt = report.doubt
     }
 }
 
@@ -87,9 +90,30 @@ struct ClusterDiff {
         if keepsWorkloads, before.model.defect == nil { affectsServers = false }
         findings = FindingChanges(from: before, to: after, more: (old.findings, new.findings))
         addUnreadChanges(from: before, to: after)
+        addUndecidedLimits(from: old, to: new)
         let acceptsLostKeys: Bool = gate.reason(forAccepting: AcceptedRisk.lostKeys) != nil
         lostProtection = LostProtection(old: before.model, new: after.model, acceptsLostKeys: acceptsLostKeys)
         if findings?.losesPDB == true { discountDrains() }
+    }
+
+    private mutating func addUndecidedLimits(from old: DiffSide, to new: DiffSide) {
+        // The servers were measured before the change, so they show nothing about its storage.
+        let (before, after): (Demand?, Demand?) = (
+            old.loaded?.model.workload?.demand, new.loaded?.model.workload?.demand
+        )
+        if after?.refutesStorageLink == true, before?.refutesStorageLink != true {
+            unknown.append("The NFS server needs more than 1 Gbit/s: state demand.hardware.storageBandwidth.")
+        }
+        if after?.refutesFsyncTime == true, before?.refutesFsyncTime != true {
+            unknown.append("The writes need faster fsyncs than are assumed: state demand.server.fsyncTime.")
+        }
+        guard let doubt = new.doubt else { return }
+        let ids: [String] = doubt.names.map(\.rawValue)
+        let worsened: [Int] = sizes.indices.filter { sizes[$0].verdict == .worse && ids.contains(sizes[$0].id) }
+        for index in worsened { sizes[index].verdict = nil }
+        guard !worsened.isEmpty || doubt.isNew(since: old) else { return }
+        let sentence: String = "\(doubt.reason.capitalizedFirst)."
+        if doubt.affectsGate { unknown.append(sentence) } else { notes.append(sentence) }
     }
 
     /// Records the parts of the change that no reader understands, unless the policy vouches for them.

@@ -96,7 +96,9 @@ struct DiffFigures {
             // The cell has no room for the server's name or for a remark in parentheses.
             let name = growth.what.replacing(/\s(of|on)\s.*|\s\(.*/, with: "")
             let distance: String =
-                if factor < 1 {
+                if growth.undecided != nil {
+                    ", undecided"
+                } else if factor < 1 {
                     ", exceeded"
                 } else if let months = growth.months {
                     " \(Phrase.inMonths(months))"

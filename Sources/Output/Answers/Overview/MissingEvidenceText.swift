@@ -89,7 +89,9 @@ struct MissingEvidenceText {
     /// If the user's workload is known not to fit, the only open question is how much that worsens the events.
     private var unknownCapacity: String {
         guard let overload = Overload(model) else { return "whether the servers hold their workload" }
-        if overload.isAssumed { return "whether the servers hold their workload (\(overload.clause))" }
+        if overload.isAssumed || overload.mayFit {
+            return "whether the servers hold their workload (\(overload.clause))"
+        }
         return "how much worse the events get, because \(overload.verdict)"
     }
 
@@ -134,6 +136,8 @@ struct MissingEvidenceText {
         case .storage where model.isOnNFS: "rehearse CLUSTER --set \(NFSService.setting)=redundant    # or single"
         case .storage: "kubectl get storageclass,pv -o yaml > storage.yaml    # and pass that file too"
         case .zones: zonesCommand
+        case .capacity where Overload(model)?.mayFit == true:
+            "rehearse capacity CLUSTER    # names the measurement that decides"
         case .capacity where model.workload?.isSizeKnown == true:
             "rehearse capacity CLUSTER    # lists the sizes that it needs"
         case .dataset, .capacity: "\(serverQuery)    # or add --set demand.keys=2M --set demand.writes=5k"

@@ -26,6 +26,7 @@ struct OverviewReport {
     /// Nil if no workload is given.
     let capacity: CapacityVerdict?
     var study: OverviewStudy
+    var doubt: LimitDoubt?
     /// The recovery of each client library after a master hangs.
     var applications: [ClusterOverview.Application] = []
     /// The longest wait of each client library in a rolling restart today.
@@ -78,6 +79,21 @@ struct OverviewReport {
         MissingEvidenceText(state: state, rolesCommand: envelope.header.roles?.command)
     }
 
+    var decidedLimits: [LimitForecast] { limits.filter { doubt?.names.contains($0.limit.name) != true } }
+
+    /// An undecided limit comes first, unless a known one is exceeded.
+    private var firstLimit: ClusterOverview.Growth? {
+        let known: LimitForecast? = decidedLimits.mostUrgent
+        guard let doubt, known?.isExceeded != true else { return known.map(growth) }
+        return growth(doubt.first)
+    }
+
+    private func growth(_ forecast: LimitForecast) -> ClusterOverview.Growth {
+        var growth = ClusterOverview.Growth(forecast)
+        if let doubt, doubt.names.contains(forecast.limit.name) { growth.undecided = doubt.reason }
+        return growth
+    }
+
     private var clusterName: String { model.name }
 
     /// Whether the half-width of each median's interval is within this fraction of the median. Below 1 s any interval
@@ -102,7 +118,7 @@ struct OverviewReport {
             counts: counts(verdictsByKind), masters: model.shape.masters, servers: model.shape.nodes,
             machines: state.usableWorkers.count, events: study.events.map(event), fixes: plan?.fixes ?? [],
             applications: applications,
-            growth: limits.mostUrgent.map(ClusterOverview.Growth.init), guesses: loaded.guessed.count,
+            growth: firstLimit, guesses: loaded.guessed.count,
             complete: isComplete,
             verdicts: verdictsByKind, workers: losses.losses.map(loss), zones: losses.domains.map(loss),
             missing: evidence.joined(MissingEvidence.allCases.filter(needs.contains)), assumed: assumptions,
@@ -112,7 +128,7 @@ struct OverviewReport {
         overview.slo = objective.map(judge)
         overview.topology = ClusterOverview.Topology(state)
         overview.emptyWorkers = state.emptyWorkers.isEmpty ? nil : state.emptyWorkers.count
-        overview.limits = limits.isEmpty ? nil : limits.nearest.map(ClusterOverview.Growth.init)
+        overview.limits = limits.isEmpty ? nil : limits.nearest.map(growth)
         let points = study.breakingPoints.map { EventLimit($0, in: model, events: study.events) }
         overview.breakingPoints = points.isEmpty ? nil : points
         overview.plan = plan?.summary
@@ -185,7 +201,7 @@ struct OverviewReport {
     /// The number of the overview's lines with each status. Accepted risks are counted separately.
     private func counts(_ verdictsByKind: [ClusterOverview.Kind]) -> ClusterOverview.Counts {
         // The capacity line counts unless it is OK.
-        let capacity = limits.mostUrgent.map { ClusterOverview.Growth($0).status } ?? .unknown
+        let capacity = firstLimit?.status ?? .unknown
         var lines = study.events.map { (kind: $0.kind, status: ClusterOverview.Status($0.status)) }
         for line in verdictsByKind {
             if let kind = FaultKind(rawValue: line.id), let status = line.status { lines.append((kind, status)) }

@@ -11,6 +11,14 @@ extension LoadedModel {
         return CapacityModel(model).map { CapacityVerdict($0, seed: seed, effort: .quick) }
     }
 
+    /// Nil if all of these limits are decided.
+    func doubt(about limits: [LimitForecast]) -> LimitDoubt? {
+        guard let workload = model.workload, workload.demand.isMeasured || workload.directives.ioThreads > 1 else {
+            return nil
+        }
+        return CapacityModel(model).flatMap { LimitDoubt($0, limits: limits) }
+    }
+
     /// Describes the hard limits that this model exceeds, unless the other one exceeds them within 10 % as much.
     ///
     /// If the dataset's size is unknown, the largest one that fits is assumed. Only the volume is then checked, and
@@ -44,6 +52,8 @@ extension LimitUse {
     /// "the volume of redis-0 needs 2.00Gi of 1.00Gi"
     var shortage: String {
         if name == .storageStalls { return "the \(subject) takes more than 2 s" }
+        if unit == .bytes, use.isInfinite { return "the \(subject) fills up, because its use grows without limit" }
+        if name == .latency, ratio <= 1 { return "the \(subject) is missed, because too many requests time out" }
         return "the \(subject) needs \(unit.inResults.text(use)) of \(unit.inResults.text(capacity))"
     }
 
@@ -57,9 +67,10 @@ extension LimitUse {
 }
 
 extension Overload {
-    var verdict: String { "the workload does not fit: \(clause)" }
+    var verdict: String { "the workload \(mayFit ? "may" : "does") not fit: \(clause)" }
 
     var clause: String {
+        if mayFit { return "at the estimated costs, \(limit.shortage)" }
         let prefix = isAssumed ? "once maxmemory is full, " : ""
         return "\(prefix)\(limit.shortage), and then \(limit.consequence)"
     }

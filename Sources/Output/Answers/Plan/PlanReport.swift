@@ -205,6 +205,7 @@ struct PlanReport {
             return []
         }
         var reason = "rehearse capacity lists the sizes that it needs."
+        if overload.mayFit { reason = "rehearse capacity names the measurement that decides." }
         if overload.isAssumed { reason = "Lower maxmemory, or state the workload." }
         return [
             .init(

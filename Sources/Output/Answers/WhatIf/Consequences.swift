@@ -19,7 +19,7 @@ struct Consequences {
 
     /// The first limit as a clause with its sizes, if the alternative exceeds it and today's cluster does not.
     var exceededLimit: String? {
-        guard let forecast = alternative.report.limits.ofFormulas.mostUrgent, forecast.isExceeded,
+        guard let forecast = alternative.report.decidedLimits.ofFormulas.mostUrgent, forecast.isExceeded,
             forecast.limit.kind != .eviction,
             !today.report.limits.contains(where: { $0.limit.name == forecast.limit.name && $0.isExceeded })
         else { return nil }

@@ -19,6 +19,7 @@ struct LoadFigures {
     /// Nil if the input shows no traffic.
     private let requests: RequestForecast?
     private let isSizeKnown: Bool
+    private let isTargetUndecided: Bool
     /// The median round trip between two workers, s.
     private let roundTrip: Double
     private let target: Demand.Expectations
@@ -39,6 +40,7 @@ struct LoadFigures {
         self.capacity = capacity
         seed = side.report.study.assessment.effort.seed
         isSizeKnown = model.workload?.isSizeKnown == true
+        isTargetUndecided = side.report.doubt?.names.contains(.latency) == true
         requests =
             side.report.capacity?.requests
             ?? capacity.flatMap {
@@ -95,14 +97,16 @@ struct LoadFigures {
         return same
     }
 
+    private var missesTarget: Bool { requests?.meetsTarget == false && !isTargetUndecided }
+
     /// The regression if the user's own latency target is met here, but not in the alternative.
     func missedTarget(in other: LoadFigures) -> DiffResult.Change? {
-        guard other.target.isStated, requests?.meetsTarget != false, other.requests?.meetsTarget == false else {
+        guard other.target.isStated, !missesTarget, other.missesTarget else {
             return nil
         }
         return DiffResult.Change(
             id: Self.latencyID, words: "latency target (\(other.target.quantileName))", verdict: .worse,
-            before: "met", after: "missed")
+            before: isTargetUndecided ? "undecided" : "met", after: "missed")
     }
 
     func figures(with other: LoadFigures) -> [DiffResult.Figure] {
@@ -130,7 +134,7 @@ struct LoadFigures {
                 ? "The input shows no traffic, so the latency is not forecast: add --set traffic=10k/s." : nil
         }
         let isShown = figures.contains { [Self.latencyID, "highestTraffic"].contains($0.id) && $0.differs }
-        let isMissedAlready = requests?.meetsTarget == false
+        let isMissedAlready: Bool = missesTarget
         guard isShown || (isAsked && isMissedAlready) else { return nil }
         let goal = "\(other.target.quantileName) of \(Phrase.duration(other.target.latency * 1e9))"
         var note = "The \(other.target.isStated ? "" : "default ")latency target, \(goal), is at the server's socket"

@@ -9,12 +9,16 @@ struct NextStep {
     /// - Parameter ask: makes the command for a question to `what-if`.
     init(
         after cluster: DiffResult.Cluster, _ alternative: AlternativeCluster, limits: [LimitForecast],
+        isUndecided: Bool,
         command ask: ([String]) -> String
     ) {
         let events: [DiffResult.Figure] = cluster.eventsToExplain
         // `check` and `capacity` take settings, but no steps of a plan.
         let hasOnlySettings: Bool = alternative.patch == nil && !alternative.settings.isEmpty
-        if let cost = cluster.leadingCost, let remedy = cost.advice, hasOnlySettings {
+        if isUndecided, hasOnlySettings, !events.contains(where: { cluster.standing(of: $0) == .worse }) {
+            advice = "A limit is undecided, so measure before you rely on this cluster or order a larger one."
+            command = alternative.capacityCommand
+        } else if let cost = cluster.leadingCost, let remedy = cost.advice, hasOnlySettings {
             advice = remedy
             command = Self.study(of: cost, limits: limits).map(alternative.command)
         } else if let worse = events.first(where: { $0.verdict == .worse }) {

@@ -11,6 +11,8 @@ struct WhatIfHeadline {
     private var headlineOfToday: String = ""
     /// Set if the workload fits today, but not in the alternative.
     private var overload: String?
+    /// The change leaves a limit undecided.
+    private var mayNotFit: Bool = false
     private var standingProblem: String?
     /// Set if only the alternative exceeds a limit, even one that is not enforced.
     private var exceededLimit: String?
@@ -29,6 +31,15 @@ struct WhatIfHeadline {
             overload = alternative.report.study.assessment.overload?.verdict
         }
         exceededLimit = Consequences(today: today, alternative: alternative).exceededLimit
+        if let exceededLimit, overload != nil, alternative.report.study.assessment.overload?.mayFit == true,
+            alternative.report.doubt == nil
+        {
+            overload = "the workload does not fit: \(exceededLimit)"
+        }
+        if exceededLimit == nil, alternative.report.doubt?.isNew(since: today.diffSide) == true {
+            overload = nil
+            mayNotFit = true
+        }
     }
 
     func text(of cluster: DiffResult.Cluster) -> String {
@@ -52,6 +63,12 @@ struct WhatIfHeadline {
         if let harm = cluster.harmClause {
             let answer: String? = onlyEvent.map { Self.clause(aboutEvent: $0, baseline: alternative.baseline) }
             return "with \(change), " + [harm, exceededLimit, answer].compactMap(\.self).joined(separator: "; ")
+        }
+        if mayNotFit {
+            let answer: String? = onlyEvent.map { Self.clause(aboutEvent: $0, baseline: alternative.baseline) }
+            let worse: [Figure] = events.filter { cluster.standing(of: $0) == .worse }
+            let others: [String] = answer.map { [$0] } ?? Self.clauses(aboutEvents: worse, in: cluster)
+            return (["with \(change), it is unknown whether the workload fits"] + others).joined(separator: "; ")
         }
         if let event = onlyEvent {
             let costs = clauses(.worse, in: cluster, includesEvents: false)

@@ -237,7 +237,9 @@ package struct WhatIfSurvey {
             cluster.alternative?.fix = fix
             cluster.alternative?.next = fix?.command
         } else if cluster.alternative?.events.isEmpty == true {
-            let step = NextStep(after: cluster, alternative, limits: results.report.limits, command: command)
+            let isUndecided: Bool = alternative.isAboutLoad && results.report.doubt != nil
+            let step = NextStep(
+                after: cluster, alternative, limits: results.report.limits, isUndecided: isUndecided, command: command)
             cluster.alternative?.fix = step.advice.map { EventFix(text: $0) }
             cluster.alternative?.next = step.command
         }

@@ -96,6 +96,7 @@ extension ClusterOverview {
         guard let growth else {
             return Note(status: .unknown, text: "capacity: the number of keys is unknown; add --set demand.keys=2M")
         }
+        if let reason = growth.undecided { return Note(status: .unknown, text: "capacity: \(reason)") }
         guard growth.isReachable else {
             return Note(
                 status: growth.status, text: "capacity: no known limit is in sight. More: rehearse capacity")
@@ -179,7 +180,7 @@ extension ClusterOverview {
 extension ClusterOverview.Growth {
     /// How far away the capacity limit is: "at 1.8x today's workload (in 7.4 months)"
     var distance: String {
-        let when = months.map(Phrase.inMonths) ?? "no growth set"
+        let when = undecided == nil ? months.map(Phrase.inMonths) ?? "no growth set" : "undecided"
         return "at \(Phrase.small(factor ?? 1))x this workload (\(status == .warn ? "exceeded already" : when))"
     }
 

@@ -159,6 +159,8 @@ package struct ClusterOverview: Codable, Sendable {
         @OmittedIfNil package var resource: String?
         /// False if nothing enforces the limit, as with a memory request or the size of an NFS volume.
         @OmittedIfNil package var enforced: Bool?
+        /// Why it is unknown whether the workload reaches the limit, and the measurement or setting that decides.
+        @OmittedIfNil package var undecided: String? = nil
 
         package init(
             what: String, factor: Double? = nil, months: Double? = nil, resource: String? = nil, enforced: Bool? = nil

@@ -88,6 +88,7 @@ extension ClusterOverview {
 extension ClusterOverview.Growth {
     /// WARN if the limit is exceeded, and CLOSE if it is less than 10 % or one month away.
     package var status: ClusterOverview.Status {
+        guard undecided == nil else { return .unknown }
         guard let factor else { return .ok }
         if factor < 1 { return .warn }
         let isClose = factor < 1.1 || (months ?? .infinity) < 1

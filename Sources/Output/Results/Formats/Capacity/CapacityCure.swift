@@ -18,7 +18,7 @@ package struct CapacityCure: Codable, Sendable {
     package var seconds: Double
     /// The risk of carrying it out, as text.
     package var risk: String
-    /// The months until a limit is reached again; nil beyond 50 years.
+    /// The months until a known limit is reached again; nil beyond 50 years.
     package var months: Double?
     /// The date that `months` corresponds to.
     package var date: String?
@@ -26,7 +26,8 @@ package struct CapacityCure: Codable, Sendable {
     @OmittedIfNil package var set: [String]? = nil
     /// The number of workers or hosts afterwards.
     @OmittedIfNil package var workers: Int? = nil
-    /// The percentage by which the workload at the end of the planning period could be larger.
+    /// The percentage by which the workload at the end of the planning period could be larger; omitted if a
+    /// limit is undecided.
     @OmittedIfNil package var headroomPercent: Double? = nil
     /// Whether it also holds the workload with a zone lost; omitted unless there are several zones.
     @OmittedIfNil package var holdsWithoutZone: Bool? = nil
