@@ -19,7 +19,7 @@ report-tools: $(PROGRAM) report-dependencies
 # An overview keeps the runs to replay only if it writes a page.
 asks_overview     = models/two-nodes-six-pods --slo 99.95% --report $(RESULTS)/overview.html --quiet
 asks_what-if     := what-if models/two-nodes-six-pods workers=3 storage=local --quiet
-asks_failover    := run models/two-nodes-six-pods --scenario delete-pod --sensitivity --quiet
+asks_failover    := run models/two-nodes-six-pods --scenario delete-master --sensitivity --quiet
 asks_advice      := advise models/two-nodes-six-pods --quiet
 asks_availability := availability models/two-nodes-six-pods --slo 99.95% --quiet
 asks_placement   := place models/two-nodes-six-pods
