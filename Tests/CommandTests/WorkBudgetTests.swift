@@ -28,7 +28,7 @@ struct WorkBudgetTests {
 
     static let budgets = [
         Budget("the reference", Tool.twoNodes, runs: 1621, events: 4_520_000),
-        Budget("another timeout", "what-if \(Tool.twoNodes) timeout=2s", runs: 1750, events: 3_470_000),
+        Budget("another timeout", "what-if \(Tool.twoNodes) timeout=2s", runs: 897, events: 1_925_000),
         Budget("its capacity", "capacity \(Tool.twoNodes)", runs: 755, events: 1_790_000),
         Budget("a deleted master", "run \(Tool.twoNodes) delete-master", runs: 1438, events: 3_520_000),
         Budget("a drain", "run \(Tool.twoNodes) drain", runs: 1645, events: 5_620_000),

@@ -31,13 +31,19 @@ package struct LatencyHistogram: Sendable, Equatable {
     }
 
     /// The quantile in nanoseconds, taken from the middle of its cell; 0 without observations.
-    package func quantile(_ probability: Double) -> Double {
-        var seen = 0.0
+    package func quantile(_ probability: Double) -> Double { quantiles([probability])[0] }
+
+    /// - Parameter probabilities: in ascending order.
+    package func quantiles(_ probabilities: [Double]) -> [Double] {
+        var found: [Double] = []
+        var seen: Double = 0
         for (cell, weight) in weights.enumerated() where weight > 0 {
             seen += weight
-            if seen >= probability * total { return middle(of: cell) }
+            while found.count < probabilities.count, seen >= probabilities[found.count] * total {
+                found.append(middle(of: cell))
+            }
         }
-        return 0
+        return found + repeatElement(0, count: probabilities.count - found.count)
     }
 
     package func fraction(above nanoseconds: Double) -> Double {

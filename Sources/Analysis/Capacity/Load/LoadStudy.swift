@@ -206,13 +206,12 @@ package struct LoadStudy {
         guard !pauses.isEmpty, let saturatingFactor = setup.saturatingFactor else { return }
         let pausedFraction = pauses.reduce(0) { $0 + $1.perSecond * $1.seconds }
         let spareFraction = min(1, 1 - factor / saturatingFactor + pausedFraction)
-        let steps = 64
+        let ranks: [Double] = (0..<64).map { (Double($0) + 0.5) / 64 }
         for pause in pauses.sorted(by: { $0.seconds < $1.seconds }) {
             var waits = LatencyHistogram()
-            for step in 0..<steps {
+            for (rank, usualWait) in zip(ranks, outcome.latency.quantiles(ranks)) {
                 // A short pause must not replace the longer waits of a queue that exists anyway.
-                let rank = (Double(step) + 0.5) / Double(steps)
-                waits.add(max(rank * pause.seconds * 1e9, outcome.latency.quantile(rank)))
+                waits.add(max(rank * pause.seconds * 1e9, usualWait))
             }
             let fraction = pause.perSecond * pause.seconds / max(1e-9, spareFraction)
             outcome.latency.mix(in: waits, fraction: min(1, fraction))

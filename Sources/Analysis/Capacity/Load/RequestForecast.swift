@@ -32,6 +32,8 @@ package struct RequestForecast: Sendable {
     private let utilization: Double
 
     package var meetsTarget: Bool { !limit.isExceeded }
+    /// If so, something other than the thread causes the latency.
+    var missesTargetBelowHalfLoad: Bool { utilization < 0.5 }
 
     static let roundTripsOfShortRun: Double = 150_000
     /// The factor by which a short run may misjudge the highest traffic.
@@ -56,9 +58,9 @@ package struct RequestForecast: Sendable {
             runs = count
             distant = max(rival, 4 * demand.largest(within: max(12, months)).requests / demand.requests)
         }
-        func study(at amounts: Demand) -> LoadStudy? {
+        func study(at amounts: Demand, isShort: Bool = false) -> LoadStudy? {
             var study = LoadStudy(model, at: amounts, seed: seed, runCount: runs ?? 1, shouldStop: shouldStop)
-            if runs == nil { study?.maxRoundTrips = Self.roundTripsOfShortRun }
+            if runs == nil || isShort { study?.maxRoundTrips = Self.roundTripsOfShortRun }
             study?.expectedUtilization = similar?.utilization
             return study
         }
@@ -81,8 +83,9 @@ package struct RequestForecast: Sendable {
         let byTraffic: Double? = LimitForecast.firstMonth { demand.after(months: $0).requests > highest }
         // The first run repeats below, so its own deviation from the mean must not count as an effect of the data.
         let met: Double = tried.filter { $0.nanoseconds <= demand.expectations.latency * 1e9 }.map(\.factor).max() ?? 0
+        let isDistant: Bool = factor > Self.errorOfShortRun * distant
         let early: Double? = Self.lastMonth(of: demand, in: 0...(byTraffic ?? .infinity)) {
-            study(at: $0)?.use(at: 0.95 * min(1, met / factor)) ?? 0 <= 1
+            study(at: $0, isShort: isDistant)?.use(at: 0.95 * min(1, met / factor)) ?? 0 <= 1
         }
         let range: Interval =
             runs == nil && factor > CapacityModel.mostUncertainty

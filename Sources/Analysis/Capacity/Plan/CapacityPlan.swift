@@ -28,8 +28,8 @@ package struct CapacityPlan: Sendable {
 
     /// Runs the simulations and searches, which takes a few seconds for a large load.
     ///
-    /// - Parameter isBrief: leaves out the details on which no limit depends: the latency while all children write, and
-    ///   the room for more pods.
+    /// - Parameter isBrief: leaves out the room for more pods, and the latencies beside child processes unless they may
+    ///   explain a limit.
     package init(
         _ model: CapacityModel, seed: UInt64, runCount: Int, months: Double = 0, isBrief: Bool = false,
         shouldStop: @escaping () -> Bool = { false }
@@ -43,7 +43,12 @@ package struct CapacityPlan: Sendable {
         verdict = CapacityVerdict(model, seed: seed, effort: .runs(runCount, months: months), shouldStop: shouldStop)
         var answers: [(situation: String, answers: LoadStudy.Answers)] = []
         if let requests = verdict.requests { answers.append(("now", requests.answers)) }
-        for (situation, rewriting) in [("one child writes", 1)] + (isBrief ? [] : [("all children write", now.count)]) {
+        var situations: [(name: String, children: Int)] = []
+        if !isBrief || verdict.requests?.missesTargetBelowHalfLoad == true {
+            situations.append(("one child writes", 1))
+        }
+        if !isBrief { situations.append(("all children write", now.count)) }
+        for (situation, rewriting) in situations {
             guard let setup = model.loadSetup(demand, rewriting: rewriting) else { continue }
             let study = LoadStudy(
                 setup, expectations: demand.expectations, seed: seed, runCount: runCount, shouldStop: shouldStop)

@@ -6,6 +6,9 @@ import Survival
 
 /// The first runs of each event on one side of a `what-if`, from which its overview continues.
 struct FirstRuns: Sendable {
+    /// An overview may go on to refine a median to 5 %, which a comparison does not need.
+    private static let maxRuns: Int = 48
+
     private let assessment: Assessment
     /// The events that need no more runs, because they compare clearly with every alternative.
     private let clearKinds: Set<FaultKind>
@@ -32,6 +35,7 @@ struct FirstRuns: Sendable {
     /// An assessment that reuses these runs, and adds more for the events that are not clear.
     func continued(with effort: Effort) -> Assessment {
         let shared = Dictionary(uniqueKeysWithValues: FaultKind.allCases.map { ($0, assessment) })
-        return Assessment(assessment.state, effort, sharingRunsWith: shared, stoppingEarly: clearKinds)
+        return Assessment(
+            assessment.state, effort.limited(to: Self.maxRuns), sharingRunsWith: shared, stoppingEarly: clearKinds)
     }
 }
