@@ -64,8 +64,9 @@ func settings(optimised: Bool = false) -> [SwiftSetting] {
     flags += ["-Xfrontend", "-enable-single-module-llvm-emission"]
     // Debug information and the compiler's checks of its own output only slow the build down.
     flags += ["-Xfrontend", "-gnone", "-Xfrontend", "-disable-llvm-verify", "-Xfrontend", "-sil-verify-none"]
-    // `-Xfrontend` takes precedence over the `-Onone` that packaging/swiftpm passes for all modules.
-    flags += optimised ? ["-O", "-Xfrontend", "-O"] : ["-Onone"]
+    // `-Xfrontend` takes precedence over the `-Onone` that packaging/swiftpm passes for all modules. That flag also
+    // turns off the inlining across modules (CMO), which `-O` would imply.
+    flags += optimised ? ["-O", "-Xfrontend", "-O", "-Xfrontend", "-enable-default-cmo"] : ["-Onone"]
     // The tests use the same objects as the program, in the release configuration too.
     flags += ["-enable-testing"]
     // Run-time exclusivity checks cost a third of an event's time. `make soak` turns them on.

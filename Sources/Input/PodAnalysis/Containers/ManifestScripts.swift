@@ -117,6 +117,8 @@ package struct ManifestScripts {
         var scripts: [Script] = []
         for (node, container) in zip(nodes, containers) {
             guard hasKeyword(node) || mountsKeyword(spec, object.namespace) else { continue }
+            // Rehearse's own job creates no cluster, and its long script is in most candidates of a plan.
+            if FailbackJobReader.runsScript(node) { continue }
             let owner = Owner(
                 key: ObjectKey(object.kind, object.node["metadata"]?["namespace"]?.text, object.name),
                 status: object.node["status"], template: template, container: container, containerNode: node,
