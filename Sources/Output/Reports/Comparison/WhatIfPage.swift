@@ -75,13 +75,22 @@ struct WhatIfPage {
             let harm: String? = groups.count == 1 ? groups[0].firstHarm : nil
             let firstFigure: String? = figures?.split(separator: "; ").first.map(String.init)
             verdict =
-                [harm, figures, firstFigure].compactMap(\.self).first { $0.count <= 150 }
+                [harm, broadImprovement, figures, firstFigure].compactMap(\.self).first { $0.count <= 150 }
                 ?? "Today's cluster, and what would change"
             explanation = [result.answer.replacing(" \(verdict).", with: "")]
         }
         explanation += comparisons.flatMap(\.changes).map { "\($0)." }
         return Dashboard(tone: tone, verdict: verdict, explanation: explanation, cards: cards)
             .gated(by: result.gate?.conditions)
+    }
+
+    /// A headline for one change that improves several events and worsens none. No single figure sums that up.
+    private var broadImprovement: String? {
+        guard result.clusters.count == 1, let cluster = result.clusters.first, let label = cluster.alternative?.label,
+            cluster.changes.count > 1, cluster.changes.allSatisfy({ $0.verdict == .better }), tone != .unknown
+        else { return nil }
+        let hasCost: Bool = tone == .warn || (cluster.figures ?? []).contains { $0.verdict == .worse }
+        return "With \(label), \(cluster.changes.count) events get better" + (hasCost ? ", but at a cost" : "")
     }
 
     /// A comparison is never green: that nothing gets worse does not make a cluster healthy.
