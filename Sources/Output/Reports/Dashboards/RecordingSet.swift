@@ -6,7 +6,7 @@ struct RecordingSet: Equatable {
     let engines: Set<String>
     private(set) var row: BarChart.Row
     private let count: Int
-    /// The difference between the measured and the forecast median, in ms.
+    /// The difference between the measured and the replayed median, in ms.
     private var gap: Double?
 
     /// Compares one measured time with its forecast: that of the recovery, or else of the last failover stage that
@@ -48,9 +48,9 @@ struct RecordingSet: Equatable {
             Tile(Amounts.duration(gap), "largest difference between the medians below"),
         ]
         let key =
-            "The time from the fault to the stage in grey, as measured / forecast. The dot is the measured median, the "
-            + "band spans all measurements, and the vertical mark is the forecast median."
+            "The time from the fault to the stage in grey, as measured / replayed. The dot is the measured median, the "
+            + "band spans all measurements, and the vertical mark is the replayed median."
         let chart = BarChart(rows: sets.map(\.row).sorted { $0.label < $1.label }, hasTimeAxis: true)
-        summary.cards.append(Card("Measured against forecast", [Markup.note(key), chart.markup]))
+        summary.cards.append(Card("Measured and replayed times", [Markup.note(key), chart.markup]))
     }
 }
