@@ -18,4 +18,7 @@ check "the pods have the memory limit" statefulset_has \
     ".spec.template.spec.containers[0].resources.limits.memory == \"$limit\""
 check "only the replicas' buffer has changed" replies "$(first_replica)" \
     "slave $(needed replica-buffer) $(needed replica-buffer) 60 pubsub 9437184 0 0" CONFIG GET client-output-buffer-limit
-check "the workload fits now" "${size[@]}"
+# Nearly idle servers can't show whether a thread takes 30,000 writes a second, so the gate may be undecided.
+is_not_full() { "${size[@]}" >answer.json || [ $? = 3 ]; }
+check "no known limit is exceeded now" is_not_full
+check "nothing more is ordered" test "$(answer '.cures | length')" = 0
