@@ -1,0 +1,91 @@
+import Foundation
+import Randomness
+import Results
+import TestTraits
+import Testing
+
+/// Asks ten questions about each of some generated clusters, and checks the claims of the answers.
+///
+/// - `LAW_SEEDS=100..<150` or `LAW_SEEDS=7` chooses the clusters. Seeds that end in 9 use the default runs, and
+///   those that end in 2 or 7 get an overview with a plan.
+/// - `LAW_FOLDER=/tmp/answers` keeps each cluster as `cluster-SEED`, so that the commands can be repeated in a shell.
+///   The screens and breaches of each question are in `SEED-NUMBER.txt`.
+@Suite("The laws of answers", .verySlow, .serialized)
+struct AnswerLawTests {
+    private let environment: [String: String] = ProcessInfo.processInfo.environment
+
+    private func seeds() throws -> Range<Int> {
+        let bounds: [Int] = try (environment["LAW_SEEDS"] ?? "0..<3").components(separatedBy: "..<").map {
+            try #require(Int($0), "write LAW_SEEDS=7 or LAW_SEEDS=100..<150")
+        }
+        let end: Int = bounds.count > 1 ? bounds[1] : bounds[0] + 1
+        try #require(bounds[0] >= 0 && bounds[0] < end)
+        return bounds[0]..<end
+    }
+
+    @Test func generatedQuestionsBreakNoLaw() throws {
+        let tally = LawTally(folder: environment["LAW_FOLDER"].map { URL(filePath: $0).path })
+        if let folder = tally.folder {
+            try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+        }
+        for seed in try seeds() {
+            var random = RandomStream(key: UInt64(seed))
+            let session = try LawSession(.drawn(from: &random), seed: seed, tally: tally)
+            for (number, question) in LawQuestion.drawn(about: session.cluster, from: &random).enumerated() {
+                let earlier: Int = tally.screens.count
+                session.check(question)
+                for breach in tally.breaches { Issue.record(LawBreach(description: "seed \(seed) \(breach)")) }
+                guard let folder = tally.folder else { continue }
+                let screens: [String] = tally.screens.dropFirst(earlier).map { screen in
+                    "$ \(screen.command)  # \(screen.wordCount) words\n\(screen.warnings)"
+                        + screen.lines.joined(separator: "\n") + "\n"
+                }
+                let text: String = (screens + tally.breaches).joined(separator: "\n") + "\n"
+                try text.write(toFile: "\(folder)/\(seed)-\(number).txt", atomically: true, encoding: .utf8)
+            }
+        }
+        for line in tally.summary { print("measured: \(line)") }
+    }
+
+    @Test func questionsAboutTheReferenceBreakNoLaw() throws {
+        let session = try LawSession(LawCluster.shipped[0], seed: 0, tally: LawTally())
+        for (changes, event) in [
+            ("", "reboot-worker worker=master"), ("", "cut-worker only=bus for=2min"),
+            ("", "cut-worker node=node2 for=1min"), ("workers=+1", "lose-worker"), ("workers=3 timeout=2s", ""),
+        ] {
+            session.check(LawQuestion(changes: changes.spacedWords, event: event.spacedWords))
+            for breach in session.tally.breaches { Issue.record(LawBreach(description: breach)) }
+        }
+    }
+
+    @Test func falseClaimsAreFound() throws {
+        let tally = LawTally()
+        let session = try LawSession(LawCluster.shipped[0], seed: 0, tally: tally)
+        let question = LawQuestion(event: ["delete-master"])
+        let answer: LawAnswer<DiffResult> = try session.whatIf(question.words)
+        var side: DiffResult.Cluster = answer.result.clusters[0]
+        var fix: FixClaim = try #require(try FixClaim.all(in: answer)[0])
+        fix.downtime = 5000
+        fix.tried = [
+            FixClaim.Candidate(words: fix.words, recovers: true, meetsLimit: true, harms: ["drain"], cost: 0),
+            FixClaim.Candidate(words: ["probe"], recovers: true, meetsLimit: false, harms: [], cost: 1),
+        ]
+        try FixLaws(session: session, question: question, side: side, fix: fix, screen: LawScreen(answer)).check()
+
+        var row: DiffResult.Figure = try #require(side.askedEvent)
+        row.after.diagnosis?.stages = [Diagnosis.Stage(id: "startDelay", time: 6000)]
+        row.after.text = "overloaded"
+        row.before.isDown = true
+        side.figures = [row]
+        try JudgeLaw(session: session).compareWithOverview(side)
+        CauseLaw(session: session, claim: EventClaim(row.id, row.after)).check()
+        FigureLaw(session: session).check(side)
+        ScreenLaw(screen: LawScreen(answer), tally: tally).check(side, asked: question)
+        for law in Law.allCases.prefix(6) { #expect(tally.breaches.contains { $0.contains(law.rawValue) }, "\(law)") }
+    }
+}
+
+/// As an error, a breach is printed in one line.
+private struct LawBreach: Error, CustomStringConvertible {
+    let description: String
+}

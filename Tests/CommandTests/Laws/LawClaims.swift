@@ -1,0 +1,126 @@
+import Foundation
+import Results
+
+/// One command's statements about an event. Times are in ms.
+struct EventClaim: CustomStringConvertible {
+    let id: String
+    /// Nil if the downtime does not end by itself.
+    let median: Double?
+    let isDown: Bool
+    let losesKeys: Bool
+    let diagnosis: Diagnosis?
+    /// The worker or zone that is hit, if the result has a field for it.
+    var victim: String?
+
+    init(_ event: ClusterOverview.Event) {
+        id = event.id
+        median = event.ends == .alone ? event.downtime.p50 : nil
+        isDown = event.status == .down
+        losesKeys = (event.withoutKeys?.count ?? 0) > 0
+        diagnosis = event.diagnosis
+        victim = event.subject
+    }
+
+    init(_ id: String, _ cell: DiffResult.Figure.Cell) {
+        self.id = id
+        median = cell.value
+        isDown = cell.isDown ?? (cell.text == "not survived")
+        losesKeys = cell.text.contains("keys")
+        diagnosis = cell.diagnosis
+    }
+
+    init(_ run: RunResult) {
+        id = run.scenario
+        median = run.outage.anySlot.p50
+        isDown = run.status == .down
+        losesKeys = (run.probabilities.withoutKeys?.count ?? 0) > 0
+        diagnosis = run.diagnosis
+    }
+
+    /// The diagnosis is about some of the runs, so another sample may not show it.
+    var isOccasional: Bool {
+        diagnosis?.text.contains(/in (some|\d+ of \d+) runs|slowest run|some placements|as much data as fits/) == true
+    }
+
+    var description: String {
+        let time: String = median.map { "\(Int($0)) ms" } ?? "no end"
+        return "\(isDown ? "DOWN, " : "")\(time)\(losesKeys ? ", keys lost" : "") (\(diagnosis?.cause ?? "no cause"))"
+    }
+}
+
+/// The promises of a fix, as a program reads them from the JSON. Times are in ms.
+struct FixClaim: Decodable {
+    struct Candidate: Decodable {
+        var words: [String]
+        var recovers: Bool
+        var meetsLimit: Bool
+        var downtime: Double?
+        /// Nil unless it is a finalist.
+        var harms: [String]?
+        var cost: Int
+    }
+
+    /// Each level of the JSON on the way to a fix.
+    private final class Level: Decodable {
+        let clusters: [Level]?
+        let alternative: Level?
+        let fix: FixClaim?
+    }
+
+    var words: [String]
+    var text: String
+    var command: String?
+    var kept: [String]?
+    var downtime: Double?
+    var harms: [String]?
+    var exposure: Double?
+    var buys: Bool?
+    var limit: Double?
+    var tried: [Candidate]?
+
+    /// One element for each alternative of `what-if`, or a single one for `run`.
+    static func all<Value>(in answer: LawAnswer<Value>) throws -> [FixClaim?] {
+        let top: Level = try JSONDecoder().decode(Level.self, from: Data(answer.streams.output.utf8))
+        return top.clusters?.map { $0.alternative?.fix } ?? [top.fix]
+    }
+
+    var isOffered: Bool { !words.isEmpty || kept?.isEmpty == false }
+
+    var chosen: Candidate? {
+        let alike: [Candidate] = (tried ?? []).filter { Set($0.words) == Set(words) }
+        return alike.first { $0.downtime == downtime } ?? alike.first
+    }
+
+    var promisedDowntime: Double? { downtime ?? (text.contains("writes go on") ? 0 : text.statedDowntime) }
+}
+
+extension String {
+    /// The time in a phrase such as "writes stop for about 8 s", in ms.
+    var statedDowntime: Double? {
+        guard let match = firstMatch(of: /writes stop for (?:about |<)?([\d.]+) (s|min)/) else { return nil }
+        return Double(match.1).map { $0 * (match.2 == "s" ? 1000 : 60_000) }
+    }
+}
+
+extension Double {
+    /// Whether two values differ by at most a fraction of the larger, or by a fixed margin.
+    func isWithin(_ fraction: Double, or margin: Double, of other: Double) -> Bool {
+        self == other || (isFinite && other.isFinite && abs(self - other) <= max(margin, fraction * max(self, other)))
+    }
+}
+
+extension DiffResult.Cluster {
+    var eventRows: [DiffResult.Figure] { (figures ?? []).filter { $0.kind == .event } }
+
+    var askedEvent: DiffResult.Figure? { eventRows.first { $0.id == alternative?.events.first } }
+
+    var worseEvents: Set<String> {
+        Set((changes + (alternative?.otherRegressions ?? [])).filter { $0.verdict == .worse }.map(\.id))
+    }
+
+    /// The fraction of the year in which the loss of a worker or zone is fatal after the change; nil for other events.
+    func exposure(to event: String) -> Double? {
+        let names: [String: DiffResult.YearFigure.Name] = ["lose-worker": .workerExposure, "lose-zone": .zoneExposure]
+        return year?.first { $0.id == names[event] }?.after
+    }
+}
