@@ -21,7 +21,7 @@ let layers: [String: [String]] = [
     "Simulation": ["ClusterModel", "Clients", "Experiments", "LoadSimulator", "RolloutSimulation"],
     "Analysis": [
         "Assessment", "Availability", "Studies", "Planning", "Findings", "Capacity", "Dataset", "Design", "Replay",
-        "Alternatives", "FieldChanges", "Sizing", "LogIncidents",
+        "Alternatives", "FieldChanges", "Sizing", "LogIncidents", "FixChoice",
     ],
     "Output": [
         "Results", "Requests", "SceneCapture", "PatchFolders", "DesignFolders", "SafeChanges", "Answers", "Reports",
@@ -309,6 +309,13 @@ let package = Package(
                 "Parallelism", "Randomness", "RedisCluster", "Runbook", "Statistics", "Studies", "Survival",
                 "SystemModel", "Wording",
             ]),
+        // The choice of the fix for one event.
+        module(
+            "FixChoice",
+            [
+                "Assessment", "ClusterModel", "Planning", "RedisCluster", "Statistics", "Studies", "Survival",
+                "SystemModel",
+            ]),
         // The search for a new cluster that meets a goal, and its files.
         module(
             "Design",
@@ -389,7 +396,8 @@ let package = Package(
         module(
             "Requests",
             [
-                "Alternatives", "Assessment", "Capacity", "Dataset", "Findings", "HelmCharts", "Indirection",
+                "Alternatives", "Assessment", "Capacity", "Dataset", "Findings", "FixChoice", "HelmCharts",
+                "Indirection",
                 "InputFields", "ModelFile", "ModelSources", "Parallelism", "Planning", "Results", "SavedText",
                 "Scenarios", "Studies", "Survival", "SystemModel", "Wording",
             ]),
@@ -421,7 +429,7 @@ let package = Package(
                 "Alternatives", "Assessment", "Availability", "Capacity", "Clients", "ClusterModel", "Dataset",
                 "Design", "DesignFolders", "DiscreteEvent", "Experiments", "FieldChanges", "Findings", "HelmCharts",
                 "Indirection", "InputFields", "JSON", "Kubernetes", "LoadSimulator", "Manifests", "ModelFile",
-                "ModelSources",
+                "FixChoice", "ModelSources",
                 "OperatingSystem", "Parallelism", "PatchFolders", "Patching", "Planning", "Quantities", "Randomness",
                 "Recording", "RedisCluster", "Replay", "Requests", "Results", "RolloutSimulation", "Rollouts",
                 "Runbook", "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Settings", "Sizing", "Statistics",

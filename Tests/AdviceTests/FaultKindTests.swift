@@ -17,7 +17,7 @@ struct FaultKindTests {
         let events = try loaded.scenario(named: kind.rawValue).events(in: loaded.model)
         // A spot interruption has no action of its own.
         let expected: Set<FaultKind> = kind == .spotInterruption ? [.drain, .loseWorker] : [kind]
-        #expect(events == expected, "map its action in ScenarioEffect.swift")
+        #expect(events == expected, "map its action in ScenarioFault.swift")
     }
 
     @Test(arguments: FaultKind.allCases)

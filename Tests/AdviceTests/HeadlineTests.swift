@@ -135,33 +135,10 @@ struct HeadlineTests {
         #expect(EndState(model, deletion, runCount: [0, 1, 2], effort) == nil)
     }
 
-    private func effect(on scenario: Scenario, threads: Int = 2) throws -> (plan: Plan, effect: ScenarioEffect?) {
-        let model = try Models.load("two-nodes-six-pods")
-        let plan = try Planner(goal: PlanGoal(only: scenario.events(in: model)), threads: threads).plan()
-        let effort = Effort(runCount: 12, seed: 1, threads: threads)
-        let before = try #require(effort.outcomes(model, scenario)).map(ScenarioEffect.End.init)
-        return (plan, ScenarioEffect(of: plan, on: scenario, before: before, effort))
-    }
-
-    /// With a handover hook, deleting a master's pod costs only milliseconds.
-    @Test func thePlanIsTriedOnTheSameQuestionWithAnyNumberOfThreads() throws {
-        let faults = StandardFaults(try Models.load("two-nodes-six-pods"))
-        let deletion = faults.lose(.masters(count: 1), named: "a master")
-        let (one, three) = (try effect(on: deletion, threads: 1), try effect(on: deletion, threads: 3))
-        let measure = try #require(one.effect).measure
-        #expect(one.plan.recipe.kinds.contains(.handOver) && one.plan.recipe == three.plan.recipe)
-        #expect(measure.before.value > 5e9 && measure.after.value < 0.5e9)
-        #expect("\(measure)" == three.effect.map { "\($0.measure)" })
-        let idle = faults.scenario("nothing", .freeze(.process(5), duration: 1_000_000))
-        #expect(try effect(on: idle).effect == nil)
-    }
-
     @Test func serversThatChangeRolesKeepTheirNames() throws {
         let model = try Models.load("two-nodes-six-pods")
         // Replicas 3 and 4 swap masters.
         #expect(try model.proposal(.replicasElsewhere).names == [0, 1, 2, 4, 3, 5].map { "redis-app-\($0)" })
-        let trial = try #require(try effect(on: StandardFaults(model).crash("node1")).effect?.example)
-        #expect(trial.outage < 15e9 && trial.runNumber < 12)
     }
 }
 

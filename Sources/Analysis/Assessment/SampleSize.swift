@@ -15,6 +15,8 @@ package struct SampleSize: Sendable {
     package static let usual = 100
     /// Runs per fault after which a comparison stops, if it is clear and no gate depends on it.
     static let pairedRuns: Int = 16
+    /// Fewer runs can't distinguish always from never, or one second from ten.
+    package static let leastForAdvice: Int = 12
     private static let minServersOfLargeCluster: Int = 25
 
     package var isLarge: Bool { servers >= Self.minServersOfLargeCluster }

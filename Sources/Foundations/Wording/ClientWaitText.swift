@@ -22,6 +22,15 @@ package enum ClientWaitText {
         return seconds < 1 ? "<1 s" : Phrase.workingTime(seconds * 1e9)
     }
 
+    /// A clause on the libraries that get stuck, or else on the slowest; nil if none is slow.
+    package static func worst(_ waits: [Wait], downtime: Double) -> String? {
+        guard let slowest = slow(waits, downtime: downtime).first else { return nil }
+        let stuck: [String] = waits.filter { $0.seconds == nil }.map(\.client).distinct
+        if stuck.count > 2 { return "\(stuck.count) client libraries get stuck" }
+        guard stuck.isEmpty else { return "\(Phrase.list(stuck)) clients get stuck" }
+        return "\(slowest.client) clients wait up to \(time(slowest.seconds))"
+    }
+
     /// Nil if no library is slow.
     package static func sentence(_ waits: [Wait], downtime: Double) -> String? {
         let names = slow(waits, downtime: downtime).map { "\($0.client) \(time($0.seconds))" }

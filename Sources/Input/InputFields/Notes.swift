@@ -33,6 +33,11 @@ package struct Notes {
         warnings.append(Diagnostic(at: location, what, why, instead: instead))
     }
 
+    /// Adds a warning that leaves no verdict in doubt.
+    package mutating func advise(at location: InputLocation, _ what: String, _ why: String, instead: String) {
+        warnings.append(Diagnostic(at: location, what, why, instead: instead).advisory)
+    }
+
     package static func += (notes: inout Notes, others: Notes) {
         notes.assumed += others.assumed
         notes.ignored += others.ignored

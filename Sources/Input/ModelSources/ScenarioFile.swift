@@ -18,6 +18,8 @@ package struct ScenarioFile: Sendable {
         load = { source }
     }
 
+    package private(set) var isBuiltIn: Bool = false
+
     init(name: String, path: String) {
         let source: Result<SourceFile, Diagnostic>
         do throws(Diagnostic) { source = .success(try SourceFile.read(path)) } catch { source = .failure(error) }
@@ -30,6 +32,7 @@ package struct ScenarioFile: Sendable {
         let path = "built-in/\(name).yaml"
         self.name = name
         self.path = path
+        isBuiltIn = true
         load = { .success(SourceFile(path: path, text: text())) }
     }
 }

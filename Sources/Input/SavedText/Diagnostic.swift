@@ -10,12 +10,21 @@ package struct Diagnostic: Error, Sendable, Equatable, CustomStringConvertible {
     package var why: String
     /// The correction, such as "merge it into the first".
     package var instead: String
+    /// True for a warning about input whose effect is known, so that it leaves no verdict in doubt.
+    package private(set) var isAdvisory: Bool = false
 
     package init(at location: InputLocation, _ what: String, _ why: String, instead: String) {
         self.location = location
         self.what = what
         self.why = why
         self.instead = instead
+    }
+
+    /// The same warning, which brief answers leave to `check` and `-o wide`.
+    package var advisory: Diagnostic {
+        var warning: Diagnostic = self
+        warning.isAdvisory = true
+        return warning
     }
 
     package var description: String { "\(location): \(what): \(why); \(instead)" }

@@ -75,7 +75,8 @@ package enum YAMLReader {
             return Diagnostic(
                 at: location, "\(key) is overridden by a later <<",
                 "kubectl uses the merged value, and so does Rehearse",
-                instead: "move << above the key if this value is meant")
+                instead: "move << above the key if this value is meant"
+            ).advisory
         }
         let isOfObjects = ["apiVersion", "kind", "metadata"].contains(ignored.key)
         return Diagnostic(

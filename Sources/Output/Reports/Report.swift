@@ -22,6 +22,8 @@ package struct Report: Sendable, Equatable {
     package var caption: String?
     /// The sections with which a terminal starts. If this is nil, it starts with the answer and the caption.
     package var opening: [Section]?
+    /// If it is set, a terminal shows only this answer and the sections.
+    var shortAnswer: ShortAnswer?
     /// The facts that reproduce the result: command, seed, version, and digest of the inputs.
     package var reproduction: [Fact] = []
     /// The assumptions: first those about the files, then estimates, then the rest.

@@ -82,6 +82,16 @@ package struct ClusterInput: Sendable {
     /// The command line that runs a command with only this input.
     package func command(_ name: String) -> String { CommandText.of(name, arguments, overrides) }
 
+    /// Another command about this cluster, in the form that the user has used.
+    ///
+    /// - Parameter words: its arguments besides the cluster and `--set`.
+    package func followUp(_ name: String, _ words: [String] = []) -> String {
+        guard let options = host.kubectlOptions else {
+            return CommandText.followUp(name, paths + words + demandOption, overrides)
+        }
+        return "kubectl " + CommandText.of(name, options + paths.filter { $0 != "-" } + words + demandOption, overrides)
+    }
+
     package func replacing(paths: [String]? = nil, overrides: [String]? = nil) -> ClusterInput {
         var input = self
         input.paths = paths ?? self.paths

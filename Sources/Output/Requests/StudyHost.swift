@@ -7,6 +7,12 @@ package protocol StudyHost: Sendable {
     /// The current date, to which workloads grow; nil leaves them as stated.
     var today: CivilDate? { get }
 
+    /// Whether the answer is a brief screen, which leaves out the warnings that can't change its verdict.
+    var isBrief: Bool { get }
+
+    /// The options of `kubectl rehearse`, if that plugin has piped the cluster in.
+    var kubectlOptions: [String]? { get }
+
     /// Shows a warning or a note.
     func report(_ message: String)
 
@@ -26,6 +32,8 @@ package protocol StudyHost: Sendable {
 
 extension StudyHost {
     package var today: CivilDate? { nil }
+    package var isBrief: Bool { false }
+    package var kubectlOptions: [String]? { nil }
 
     package func pauseProgress(during body: () -> Void) { body() }
 }
@@ -41,7 +49,7 @@ package protocol ProgressDisplay {
 
 /// The progress of a study. A command may run several, one after another or one inside another.
 package enum StudyUpdate {
-    /// Verdicts that need no simulation. They are made only if they are shown.
+    /// Verdicts that are known before the whole answer is. They are made only if they are shown.
     case firstVerdicts(lines: () -> [String], isSlow: Bool)
     /// The total is nil if the number of runs depends on their results.
     case began(total: Int?)

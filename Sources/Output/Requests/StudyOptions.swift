@@ -28,6 +28,9 @@ package struct StudyOptions: Sendable {
 
     package var runCount: Int { requestedRuns ?? defaultRuns }
     package var hasRequestedRuns: Bool { requestedRuns != nil }
+    /// The options with which another command simulates the same runs.
+    package var samplingArguments: [String] { (requestedRuns.map { ["--runs", "\($0)"] } ?? []) + seedArguments }
+    package var seedArguments: [String] { seed == 1 ? [] : ["--seed", "\(seed)"] }
     package var host: any StudyHost { input.host }
     package var progressHost: any StudyHost { showsProgress ? host : SilentHost() }
     package var shouldStop: @Sendable () -> Bool { { [host] in host.isInterrupted } }

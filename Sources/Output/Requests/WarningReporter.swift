@@ -63,7 +63,9 @@ package struct WarningReporter {
     }
 
     package mutating func warn(_ warnings: [Diagnostic]) {
-        for warning in warnings where reported.insert("\(warning)").inserted { host.report("warning: \(warning)") }
+        for warning in warnings where !(warning.isAdvisory && host.isBrief) {
+            if reported.insert("\(warning)").inserted { host.report("warning: \(warning)") }
+        }
     }
 }
 

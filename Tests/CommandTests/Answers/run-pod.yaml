@@ -20,24 +20,48 @@ status: "ok"
 diagnosis:
   kind: "downtime"
   cause: "detection"
-  text: "1.3 s for the master's shutdown, 6.6 s to detect the failure (cluster-node-timeout is 5 s), and 0.7 s to elect a replica"
-  brief: "6.6 s to detect the failure (cluster-node-timeout is 5 s)"
+  text: "1.1 s for the master's shutdown, 6.7 s to detect the failure (cluster-node-timeout is 5 s), and 0.9 s to elect a replica"
+  brief: "6.7 s to detect the failure (cluster-node-timeout is 5 s)"
   servers: ["redis-app-0"]
   workers: []
   settings: ["cluster-node-timeout"]
   stages:
     -
       id: "shutdown"
-      time: 1304
+      time: 1075
     -
       id: "detection"
-      time: 6574
+      time: 6724
     -
       id: "election"
-      time: 720
+      time: 851
     -
       id: "clusterDown"
-      time: 126
+      time: 61
+fix:
+  words: ["hook"]
+  text: "Fail over in a preStop hook. Writes then stop for 0.1 s."
+  command: "rehearse what-if models/two-nodes-six-pods hook delete-pod --runs 40"
+  isNeeded: true
+  limit: 1000
+  kept: []
+  downtime: 106.685
+  harms: []
+  buys: false
+  drawbacks: []
+  tried:
+    -
+      words: ["hook"]
+      recovers: true
+      meetsLimit: true
+      downtime: 106.685
+      harms: []
+      cost: 1
+next: "rehearse what-if models/two-nodes-six-pods hook delete-pod --runs 40"
+remarks:
+  -
+    part: "but"
+    text: "In delete-master, go-redis clients wait up to 78 s: see rehearse clients."
 probabilities:
   promoted:
     count: 39
@@ -863,7 +887,7 @@ end:
         value: 0.975
         interval: [0.871186, 0.995573]
 bestChange:
-  title: "Add a preStop hook that fails over to a replica first (CLUSTER FAILOVER)"
+  title: "Fail over in a preStop hook"
   measure: "some slot takes no writes, p50"
   unit: "ms"
   before:

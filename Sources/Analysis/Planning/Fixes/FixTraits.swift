@@ -29,7 +29,7 @@ package struct FixTraits: Sendable {
     /// The events that it is meant to help with.
     package let cures: [FaultKind]
     /// The events whose course it may change; nil for all. The runs of the others are not simulated again.
-    let affects: [FaultKind]?
+    package let affects: [FaultKind]?
     /// It changes the workers, the placement or the roles, so the commands of later steps depend on it.
     let changesLayout: Bool
 

@@ -55,6 +55,20 @@ package struct Proposal: Sendable {
         self.condition = condition
     }
 
+    /// A shorter title for a screen; nil if the title has no detail to leave out.
+    package var brief: String? {
+        switch kind {
+        case .handOver: "Fail over in a preStop hook"
+        case .dataBeforeNext: "Make readiness wait for the sync"
+        case .rejoin: "Reconnect servers in a postStart hook"
+        case .announceAddress: "Announce the pod's current IP"
+        case .failback: "Add a job that keeps masters spread"
+        case .appendOnly: "Set appendonly yes"
+        case .shutdownFailover: "Set shutdown-on-sigterm failover"
+        default: nil
+        }
+    }
+
     /// Commands or YAML, as they are typed.
     ///
     /// - Parameter describe: how to make a file change; by default, in the workload's manifest.

@@ -22,7 +22,7 @@ extension CauseReader {
             let servers: [Int] = group.map(\.server)
             let workers: [String] = Set(servers.compactMap { outcome.workers[$0] }).sorted()
             return Cause(
-                group[0].reason.rawValue, clause(group[0], servers, workers, outcome), servers: servers,
+                .absence(group[0].reason), clause(group[0], servers, workers, outcome), servers: servers,
                 workers: workers, settings: group[0].reason.settings)
         }.joined
     }
@@ -76,7 +76,7 @@ extension CauseReader {
         let isStartup: Bool = model.kubernetes?.container(of: servers[0]).startupProbe?.requiresDataset == true
         let reason: Absence.Reason = isStartup ? .startupProbe : .livenessProbe
         return Cause(
-            reason.rawValue, "later " + probeClause(servers, isStartup: isStartup), servers: servers,
+            .absence(reason), "later " + probeClause(servers, isStartup: isStartup), servers: servers,
             settings: reason.settings)
     }
 

@@ -5,16 +5,18 @@ import Wording
 
 /// One reason for a run's result, with the things that it involves.
 package struct Cause: Sendable, Equatable {
-    /// The kind of cause, such as `noQuorum`. It does not depend on the servers that a run happens to hit.
-    package let id: String
+    /// The kinds of all causes that were joined in this one. Never empty.
+    package private(set) var ids: [CauseID]
     /// A clause. It may begin with the name of a pod, so it must not be capitalized.
     package var text: String
     package var servers: [Int]
     package var workers: [String]
     package var settings: [String]
 
-    package init(_ id: String, _ text: String, servers: [Int] = [], workers: [String] = [], settings: [String] = []) {
-        self.id = id
+    package var id: CauseID { ids[0] }
+
+    package init(_ id: CauseID, _ text: String, servers: [Int] = [], workers: [String] = [], settings: [String] = []) {
+        ids = [id]
         self.text = text
         self.servers = servers
         self.workers = workers
@@ -23,10 +25,12 @@ package struct Cause: Sendable, Equatable {
 
     /// Both causes in one clause, with the ID of this one.
     package func joined(with other: Cause, by separator: String = "; ") -> Cause {
-        Cause(
+        var joined = Cause(
             id, text + separator + other.text, servers: servers + other.servers.filter { !servers.contains($0) },
             workers: workers + other.workers.filter { !workers.contains($0) },
             settings: settings + other.settings.filter { !settings.contains($0) })
+        joined.ids = ids + other.ids.filter { !ids.contains($0) }
+        return joined
     }
 }
 

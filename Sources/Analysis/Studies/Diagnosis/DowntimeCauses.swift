@@ -28,18 +28,30 @@ package struct DowntimeCauses {
         let shortest: Double = max(0.05 * times.reduce(0, +), times[min(2, times.count - 1)])
         return stages.filter { $0.time >= min(shortest, longest.time) }
     }
+
+    /// The main stages as a clause. The others are summed up if they matter, so that the times add up.
+    package var text: String {
+        var clauses: [String] = mainStages.map(\.cause.text)
+        let total: Double = stages.map(\.time).reduce(0, +)
+        let rest: Double = total - mainStages.map(\.time).reduce(0, +)
+        if rest > 0.03 * total, rest >= 0.1e9 { clauses.append("\(CauseReader.time(rest)) for other steps") }
+        if clauses.count > 1 { clauses[clauses.count - 1] = "and \(clauses[clauses.count - 1])" }
+        return clauses.joined(separator: ", ")
+    }
 }
 
 extension CauseReader {
     /// Nil if writes never wait.
-    package func downtime(of outcome: Outcome) -> DowntimeCauses? {
+    ///
+    /// - Parameter times: the lengths of the stages in ns, in place of those in this run.
+    package func downtime(of outcome: Outcome, times: [Delay.Reason: Double] = [:]) -> DowntimeCauses? {
         func total(_ delays: [Delay]) -> Double { Double(delays.reduce(0) { $0 + $1.time }) }
         var firstDelays: [Delay] = []
         for delay in outcome.delays where !firstDelays.contains(where: { $0.reason == delay.reason }) {
             firstDelays.append(delay)
         }
         let stages: [DowntimeCauses.Stage] = firstDelays.map { delay in
-            let time: Double = total(outcome.delays.filter { $0.reason == delay.reason })
+            let time: Double = times[delay.reason] ?? total(outcome.delays.filter { $0.reason == delay.reason })
             var cause: Cause = cause(of: delay, lasting: time, in: outcome)
             cause.text = "\(Self.time(time)) \(cause.text)"
             cause.servers = [delay.server]
@@ -58,7 +70,7 @@ extension CauseReader {
             let isUnnoticed: Bool = delay.reason == .master(.cutOff) && hindrance.kind == .notDetected
             noFailover = isUnnoticed ? unnoticedCut(delay) : cause(of: hindrance)
         }
-        let dominates: Bool = 2 * stages[longest].time > total(outcome.delays)
+        let dominates: Bool = 2 * stages[longest].time > stages.map(\.time).reduce(0, +)
         return DowntimeCauses(
             stages: stages, longest: stages[longest], noFailover: noFailover,
             estimate: dominates ? estimate(behind: firstDelays[longest].reason, lasting: stages[longest].time) : nil)
@@ -66,7 +78,7 @@ extension CauseReader {
 
     /// The text follows a time, as in "0.9 s to elect a replica".
     private func cause(of delay: Delay, lasting time: Double, in outcome: Outcome) -> Cause {
-        let id: String = "\(delay.reason)"
+        let id = CauseID(delay.reason)
         let timeout: [String] = ["cluster-node-timeout"]
         let isSingle: Bool = outcome.promotions < 2
         // Promotions are not counted by kind.
@@ -90,6 +102,7 @@ extension CauseReader {
         case .startDelay: return Cause(id, "until the restarted master accepts writes")
         case .failFlag:
             return Cause(id, "until the returned master's FAIL flag expires (2 node timeouts)", settings: timeout)
+        case .busBlocked: return Cause(id, "while \(blockedBus(of: delay))")
         case .newAddresses: return Cause(id, "until the servers find each other's new addresses")
         case .clusterDown: return Cause(id, "until all masters have cluster_state:ok again")
         case .tooFewReplicas:
@@ -97,8 +110,12 @@ extension CauseReader {
                 id, "until a replica is in sync (min-replicas-to-write is \(model.conf.minReplicasToWrite))",
                 settings: ["min-replicas-to-write"])
         case .refusedWrites: return Cause(id, "while \(name(delay.server)) refuses writes")
-        case .master(let reason): return Cause(reason.rawValue, wait(for: reason, of: delay), settings: reason.settings)
+        case .master(let reason): return Cause(id, wait(for: reason, of: delay), settings: reason.settings)
         }
+    }
+
+    func blockedBus(of delay: Delay) -> String {
+        "\(name(delay.server)) refuses writes, because it misses other masters on the cluster bus"
     }
 
     private func wait(for reason: Absence.Reason, of delay: Delay) -> String {
@@ -108,6 +125,7 @@ extension CauseReader {
         case .cutOff: "while clients get no timely answer from \(name(delay.server))"
         case .storageAway:
             "while \(model.writesWaitForStorage ? "writes to the AOF" : "servers") wait for \(storageName)"
+                + (nfsHost.map { " on \($0)" } ?? "")
         case .diskFull: "while the volume of \(name(delay.server)) is full"
         case .shutdown: "for the master's shutdown"
         case .saving: "to save a snapshot before the exit"
@@ -128,6 +146,8 @@ extension CauseReader {
             "while \(name(delay.server)) is down"
         }
     }
+
+    private var nfsHost: String? { model.isOnNFS ? model.kubernetes?.nfsServerNode.map { "the node \($0)" } : nil }
 
     private var asksRegistry: Bool { model.kubernetes?.containers.first.map(ImagePull.init(of:)) == .always }
 

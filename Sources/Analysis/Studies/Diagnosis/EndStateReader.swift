@@ -94,7 +94,7 @@ struct EndStateReader: Sendable {
         if unserved.isEmpty { return "The cluster has not recovered at the end: \(cause)." }
         let away: [Int] = outcome.absences(.keptAway).map(\.server)
         let gone: [Shard] = unserved.filter { $0.servers.allSatisfy(away.contains) }
-        guard let first = gone.first, outcome.lastDelay?.hindrance?.kind != .noQuorum else {
+        guard let first = gone.first, outcome.lastDelay?.hindrance?.kind.lacksVoters != true else {
             return "\(Shard.displayName(unserved, of: shards)) refuse writes at the end: \(cause)."
         }
         let remedies: [String] = [awaitedWorkersText(of: gone, outcome), operatorRemedy(of: first, outcome)].compactMap(

@@ -22,14 +22,14 @@ extension CauseReader {
         let stuck: [Absence] = outcome.absences(.stuck)
         // Replicas are also out of sync because their master is gone, which explains nothing.
         let explained: [Absence] = stuck.filter { $0.reason != .notInSync && $0.reason != .oldMasterAddress }
-        let fallback = Cause("\(outcome.obstacle)", outcome.obstacle.rawValue)
+        let fallback = Cause(.obstacle(outcome.obstacle), outcome.obstacle.rawValue)
         if let failure = outcome.obstacle.resyncFailure { return cause(of: failure, in: outcome) }
         switch outcome.obstacle {
         case .neverFormed, .replicasRefused: return defect ?? fallback
         // A worker that is cut off loses its NFS too, but that is not why its clients wait.
         case .storageAway where outcome.lastDelay?.hindrance?.workers.isEmpty != false: return storageLoss
         case .addressesLost:
-            return Cause("newAddresses", "the \(serverNoun)s get new addresses at once, and can't find each other")
+            return Cause(.newAddresses, "the \(serverNoun)s get new addresses at once, and can't find each other")
         case .tooFewReplicas: return tooFewReplicas(of: outcome.lastDelay?.server)
         case .diskFull, .refusesWrites, .stuckImport:
             guard let master = outcome.lastDelay?.server else { return fallback }
@@ -39,6 +39,9 @@ extension CauseReader {
         }
         if outcome.servesAgain { return cause(of: explained.isEmpty ? stuck : explained, in: outcome) ?? fallback }
         if let cause = cause(of: explained, in: outcome) { return cause }
+        if let delay = outcome.lastDelay, delay.reason == .busBlocked {
+            return Cause(.busBlocked, blockedBus(of: delay), servers: [delay.server])
+        }
         guard let delay = outcome.lastDelay, let hindrance = delay.hindrance else { return fallback }
         guard !hindrance.kind.passes else { return delay.reason == .master(.cutOff) ? unnoticedCut(delay) : fallback }
         let pending: [Absence] = outcome.absences.filter {
@@ -52,21 +55,22 @@ extension CauseReader {
     /// The reason why the cluster can't work at all; nil if it can.
     package var defect: Cause? {
         model.defect.map { defect in
-            Cause("\(defect)", defect.rawValue + (model.evidence.remedy.map { "; \($0)" } ?? ""))
+            Cause(.defect(defect), defect.rawValue + (model.evidence.remedy.map { "; \($0)" } ?? ""))
         }
     }
 
     private var storageLoss: Cause {
         guard model.writesWaitForStorage else {
-            return Cause("storageAway", "servers hang while they write their files to \(storageName)")
+            return Cause(.absence(.storageAway), "servers hang while they write their files to \(storageName)")
         }
         return Cause(
-            "storageAway", "servers hang while they write their AOF to \(storageName)", settings: ["appendfsync"])
+            .absence(.storageAway), "servers hang while they write their AOF to \(storageName)",
+            settings: ["appendfsync"])
     }
 
     private func tooFewReplicas(of master: Int?) -> Cause {
         Cause(
-            "tooFewReplicas",
+            .tooFewReplicas,
             "\(master.map(name) ?? "a master") refuses writes with too few replicas "
                 + "(min-replicas-to-write is \(model.conf.minReplicasToWrite))",
             servers: master.map { [$0] } ?? [], settings: ["min-replicas-to-write"])
@@ -74,7 +78,8 @@ extension CauseReader {
 
     func unnoticedCut(_ delay: Delay) -> Cause {
         Cause(
-            "notDetected", "no majority of masters misses \(name(delay.server)) for the node timeout of \(nodeTimeout)",
+            .hindrance(.notDetected),
+            "no majority of masters misses \(name(delay.server)) for the node timeout of \(nodeTimeout)",
             servers: [delay.server], settings: ["cluster-node-timeout"])
     }
 
@@ -85,7 +90,7 @@ extension CauseReader {
         let workers: [String] = Set(hindrance.workers).sorted()
         let master: String = servers.first.map(name) ?? "the master"
         let replicas: [Int] = Array(servers.dropFirst())
-        var cause = Cause(hindrance.kind.rawValue, "", servers: servers, workers: workers)
+        var cause = Cause(.hindrance(hindrance.kind), "", servers: servers, workers: workers)
         switch hindrance.kind {
         case .notDetected:
             cause.text = "the master is back before it is marked as FAIL (cluster-node-timeout is \(nodeTimeout))"
@@ -99,6 +104,10 @@ extension CauseReader {
                 ? "\(master) is 1 of only \(shardCount) masters" : "\(masters) are affected"
             cause.text = "\(placeThatRuns(workers).map { "\($0) \(masters)" } ?? away), so no quorum is left"
             if shardCount == 1 { cause.text = "\(master) is the only master, so none is left to elect a replica" }
+        case .quorumCutOff:
+            let masters: String = "\(servers.count) of \(shardCount) masters"
+            let majority: String = placeThatRuns(workers).map { "\($0) \(masters)" } ?? "\(masters) are cut off"
+            cause.text = "\(majority), so the clients' side has too few to elect a replica"
         case .shardDown:
             let shard: String = "\(master) and \(replicas.count == 1 ? "its only replica" : "all its replicas")"
             cause.text =
@@ -147,7 +156,7 @@ extension CauseReader {
         let shards: [Int] = outcome.emptiedShards
         guard let first = shards.first else {
             return Cause(
-                "oldSnapshot",
+                .oldSnapshot,
                 "recently written keys are lost: a master restarts from its last snapshot (appendonly is no)",
                 settings: ["appendonly"])
         }
@@ -160,25 +169,25 @@ extension CauseReader {
             ? "the servers restart empty" : "\(outcome.promoted ? "a master" : name(first)) restarts empty\(effect)"
         if !model.conf.appendOnly, !model.conf.savePoints {
             return Cause(
-                "noPersistence", "\(loss): with appendonly and save off, \(restart)", servers: shards,
+                .noPersistence, "\(loss): with appendonly and save off, \(restart)", servers: shards,
                 settings: ["appendonly", "save"])
         }
         if let place = transientPlace(of: \.dataset, server: first) {
             return Cause(
-                "filesLost", "\(loss): the data is in \(place), so \(restart)", servers: shards, settings: ["dir"])
+                .filesLost, "\(loss): the data is in \(place), so \(restart)", servers: shards, settings: ["dir"])
         }
         if model.kubernetes?.isFlushedAfterFullRestart == true, shards.count >= shardCount {
             return Cause(
-                "flushed", "\(loss): the operator flushes the servers to create the cluster again", servers: shards)
+                .flushed, "\(loss): the operator flushes the servers to create the cluster again", servers: shards)
         }
-        return Cause("filesLost", "\(loss): \(restart)", servers: shards)
+        return Cause(.filesLost, "\(loss): \(restart)", servers: shards)
     }
 
     private func cause(of failure: ResyncFailure, in outcome: Outcome) -> Cause {
         let looping: [Int] = outcome.absences.filter { $0.reason == .resyncLoop }.map(\.server)
         let condition: String = outcome.obstacle.resyncFailure == nil ? "when a missing server returns, " : ""
         return Cause(
-            failure.rawValue, condition + Outcome.Obstacle(failure).rawValue, servers: looping,
+            .resync(failure), condition + Outcome.Obstacle(failure).rawValue, servers: looping,
             settings: [failure == .outputBuffer ? "client-output-buffer-limit" : "resources.limits.memory"])
     }
 
@@ -190,11 +199,11 @@ extension CauseReader {
             model.kubernetes?.keepsFilesOnWorkers == true
         {
             return Cause(
-                "filesLost", "a pod's files are lost with its worker; if the drains are forced, all keys are lost",
+                .filesLost, "a pod's files are lost with its worker; if the drains are forced, all keys are lost",
                 servers: blocker?.servers ?? [], settings: ["storageClassName"])
         }
         guard run.outcome.missing.contains(.drain) else {
-            return blocker ?? Cause("notReady", "a restarted pod never gets Ready", settings: ["readinessProbe"])
+            return blocker ?? Cause(.notReady, "a restarted pod never gets Ready", settings: ["readinessProbe"])
         }
         let pods: [Pod] = model.kubernetes?.placementStudy.pods ?? []
         let budgets: [String] = (model.kubernetes?.objects.podDisruptionBudgets ?? []).filter {
@@ -203,7 +212,7 @@ extension CauseReader {
         let subject: String =
             budgets.count == 1 ? "the PodDisruptionBudget \(budgets[0]) allows" : "the PodDisruptionBudgets allow"
         let budget = Cause(
-            "disruptionBudget", "\(subject) no \(blocker == nil ? "" : "further ")eviction",
+            .disruptionBudget, "\(subject) no \(blocker == nil ? "" : "further ")eviction",
             settings: ["maxUnavailable"])
         return blocker?.joined(with: budget) ?? budget
     }

@@ -84,7 +84,10 @@ struct OverviewCommand: ParsableCommand {
         let objective = slo.flatMap(AvailabilityTarget.fraction)
         let request = try planning.request(gate: conditions, objective: objective)
         let scopeWithoutAdvice: OverviewSurvey.Scope = conditions.isEmpty ? .events : .gate
-        var survey = OverviewSurvey(options: try options.values(), scope: noAdvice ? scopeWithoutAdvice : .everything)
+        let input = try options.system.input(
+            isQuiet: options.progress.isQuiet, isBrief: options.output.output.format == .table)
+        var survey = OverviewSurvey(
+            options: try options.values(for: input), scope: noAdvice ? scopeWithoutAdvice : .everything)
         survey.gate = conditions
         survey.isStrict = gate.strict
         survey.counts = try gate.eventCounts()
@@ -116,7 +119,9 @@ struct OverviewCommand: ParsableCommand {
         // The events are printed as soon as they are known, while the plan is still being simulated.
         var answer = try survey.answer { cluster in
             guard options.output.output.format == .table else { return }
-            screen.append((settingLines + OverviewScreen(cluster, width: Console.width).eventLines).map(Console.render))
+            screen.append(
+                OverviewText.eventLines(of: cluster, settings: options.system.overrides, width: Console.width).map(
+                    Console.render))
         }
         answer.result.patch = patch.folder
         try show(answer.result, on: screen)
@@ -128,9 +133,6 @@ struct OverviewCommand: ParsableCommand {
         }
         try ExpectationStatus.check(answer.result.gate?.conditions ?? [])
     }
-
-    /// The lines above the table that repeat the --set overrides.
-    private var settingLines: [StyledLine] { SettingsLine.lines(of: options.system.overrides, width: Console.width) }
 
     /// The options that affect the result, for the command that reproduces it.
     private var arguments: [String] {
@@ -155,7 +157,7 @@ struct OverviewCommand: ParsableCommand {
             }
         }
         let text = OverviewText(result, width: Console.width)
-        let unprintedLines = screen.isEmpty ? settingLines + text.lines : text.linesAfterEvents
+        let unprintedLines = screen.isEmpty ? text.lines : text.linesAfterEvents
         screen.append(unprintedLines.map(Console.render))
         try options.output.reporting.writer()?.write(result)
     }

@@ -17,6 +17,8 @@ struct RunCommand: ParsableCommand {
               rehearse run models/two-nodes-six-pods delete-pod --report failover.html
               # Change a parameter of the scenario
               rehearse run models/six-processes kill-and-return --set scenario.after=6s
+              # Forecast any event of what-if
+              rehearse run models/two-nodes-six-pods reboot-worker node=node2
               # Find the estimates that affect the result most
               rehearse run models/two-nodes-six-pods delete-pod --sensitivity
 
@@ -60,10 +62,11 @@ struct RunCommand: ParsableCommand {
     }
 
     func run() throws {
-        let input = try system.inputBesideScenario(isQuiet: runs.progress.isQuiet)
+        let (input, event) = try system.inputAndEvent(
+            scenario, isQuiet: runs.progress.isQuiet, isBrief: output.format == .table)
         let options = StudyOptions(input, seed: runs.random.seed, threads: runs.threadCount)
         let writer = try reporting.writer()
-        var request = RunRequest(options, scenario: try system.named(scenario), plan: try runs.plan())
+        var request = RunRequest(options, scenario: event, plan: try runs.plan())
         request.expect = expect
         request.sensitivity = sensitivity
         request.goal = steps.isEmpty ? nil : try steps.goal()

@@ -14,6 +14,7 @@ struct TimelineCommand: ParsableCommand {
               rehearse timeline models/two-nodes-six-pods --scenario delete-pod --seed 1
               rehearse timeline models/six-processes --scenario kill-master --run 17
               rehearse timeline models/two-nodes-six-pods --event delete-master --run 3
+              rehearse timeline models/two-nodes-six-pods cut-worker only=bus for=2m
 
             Tells the story of the run on one screen. --verbose adds each CLUSTER NODES line that changed, and the
             servers that saw the change.
@@ -65,11 +66,13 @@ struct TimelineCommand: ParsableCommand {
             let result = try TimelineResult.answer(options, event: event, subject: subject, run: runNumber)
             return try output.emit(result, isWide: verbose)
         }
-        let options = StudyOptions(try system.inputBesideScenario(), seed: random.seed, threads: ThreadOptions.cores)
-        let (loaded, scenario) = try options.load(scenario: system.named(scenario))
+        let (input, name) = try system.inputAndEvent(scenario)
+        let options = StudyOptions(input, seed: random.seed, threads: ThreadOptions.cores)
+        let asked = try AskedScenario(name, options)
+        let (loaded, scenario) = (asked.loaded, asked.scenario)
         InvariantFailure.install(
             context:
-                "It happened in scenario \(scenario.name) of \(system.model), --seed \(random.seed) "
+                "It happened in scenario \(scenario.name) of \(input.name), --seed \(random.seed) "
                 + "--run \(runNumber)."
         )
         try output.emit(TimelineResult.answer(options, loaded, scenario: scenario, run: runNumber), isWide: verbose)

@@ -106,7 +106,7 @@ struct WhatIfCommand: ParsableCommand {
     }
 
     /// Whether an argument names a file of the cluster. A folder named like a step or an event needs `./`.
-    private static func isPath(_ argument: String) -> Bool {
+    static func isPath(_ argument: String) -> Bool {
         if WhatIfQuestion.bareWords.contains(argument) { return false }
         if argument == "-" || FileManager.default.fileExists(atPath: ShippedModels.path(argument)) { return true }
         // A missing file still counts if it looks like a path, so that the user gets an error about the file. The
@@ -132,7 +132,8 @@ struct WhatIfCommand: ParsableCommand {
     private func answer() throws -> (result: DiffResult, folder: WhatIfFolder?) {
         var system = options.system
         system.words = options.system.words.filter(Self.isPath)
-        let studyOptions = try options.values(for: system.input(isQuiet: options.progress.isQuiet))
+        let studyOptions = try options.values(
+            for: system.input(isQuiet: options.progress.isQuiet, isBrief: options.output.output.format == .table))
         let words = options.system.words.filter { !Self.isPath($0) }
         var survey = WhatIfSurvey(studyOptions, words: words)
         survey.gate = try DiffGate(
@@ -164,7 +165,6 @@ struct WhatIfCommand: ParsableCommand {
         arguments.appendOption("--policy", policy)
         arguments.appendOption("--patch", patch.folder)
         arguments.appendOption("--report", options.output.reporting.file)
-        arguments.appendOption("--runs", options.requestedRuns.map(String.init))
         arguments.appendOption("--accept", each: accept)
         if strict { arguments.append("--strict") }
         arguments.appendOption("--client", each: libraries.presets)

@@ -50,19 +50,33 @@ struct ModelOptions: ParsableArguments {
     var model: String { paths.joined(separator: " ") }
 
     /// The cluster, for a command that takes no scenario. Helm runs each time, so call it once.
-    func input(isQuiet: Bool = false) throws -> ClusterInput {
+    func input(isQuiet: Bool = false, isBrief: Bool = false) throws -> ClusterInput {
         try refuseScenario()
-        return try inputBesideScenario(isQuiet: isQuiet)
+        return try inputBesideScenario(isQuiet: isQuiet, isBrief: isBrief)
     }
 
     /// The cluster, for a command that runs a scenario.
-    func inputBesideScenario(isQuiet: Bool = false) throws -> ClusterInput {
+    func inputBesideScenario(isQuiet: Bool = false, isBrief: Bool = false) throws -> ClusterInput {
         try parts.refuseSecondScenario()
         warnIfTerminal()
         let input = try ClusterInput(
             files, overrides: overrides, demand: demand.file, chart: chartOptions.source(values: values),
-            host: Terminal(isQuiet: isQuiet))
+            host: Terminal(isQuiet: isQuiet, isBrief: isBrief))
         return try demand.history.added(to: input)
+    }
+
+    /// The cluster and the event, for a command that also takes the events of `what-if`, which can have several words.
+    func inputAndEvent(_ option: String?, isQuiet: Bool = false, isBrief: Bool = false) throws -> (
+        input: ClusterInput, event: String?
+    ) {
+        let event: [String] = words.filter { !WhatIfCommand.isPath($0) }
+        var cluster: Self = self
+        cluster.words = words.filter(WhatIfCommand.isPath)
+        guard option == nil, !cluster.paths.isEmpty, event.count > 1 || event.contains(where: { $0.contains("=") })
+        else {
+            return (try inputBesideScenario(isQuiet: isQuiet, isBrief: isBrief), try named(option))
+        }
+        return (try cluster.input(isQuiet: isQuiet, isBrief: isBrief), event.joined(separator: " "))
     }
 
     func refuseScenario() throws {

@@ -1,3 +1,4 @@
+import FoundationEssentials
 import Requests
 import SavedText
 import Synchronization
@@ -27,10 +28,19 @@ final class Terminal: StudyHost {
     }
 
     let today: CivilDate? = CivilDate.current()
+    let isBrief: Bool
     private let isQuiet: Bool
     private let state = Mutex(State())
 
-    init(isQuiet: Bool = false) { self.isQuiet = isQuiet }
+    init(isQuiet: Bool = false, isBrief: Bool = false) {
+        self.isQuiet = isQuiet
+        self.isBrief = isBrief
+    }
+
+    /// The plugin passes one on each line.
+    var kubectlOptions: [String]? {
+        ProcessInfo.processInfo.environment["REHEARSE_KUBECTL_OPTIONS"]?.split(separator: "\n").map(String.init)
+    }
 
     var isInterrupted: Bool { Interruption.isRequested }
 

@@ -80,7 +80,8 @@ package struct OperatorResource {
             notes.warn(
                 Diagnostic(
                     at: value.location, "spec.\(field.path) has no effect", "\(operatorVersion) does not apply it",
-                    instead: "upgrade the operator, or delete the field"))
+                    instead: "upgrade the operator, or delete the field"
+                ).advisory)
         }
     }
 
@@ -162,7 +163,7 @@ extension ManifestFields {
     /// Warns about a field that is valid, but does not do what its name suggests.
     func warn(of key: String, _ why: String, instead: String) {
         guard let value = value(key) else { return }
-        notes.warn(Diagnostic(at: value.location, "\(path).\(key)", why, instead: instead))
+        notes.warn(Diagnostic(at: value.location, "\(path).\(key)", why, instead: instead).advisory)
     }
 
     /// Finishes reading a part of a custom resource. An unknown field may come from another operator version and change

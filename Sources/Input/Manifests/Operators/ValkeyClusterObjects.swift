@@ -184,7 +184,8 @@ struct ValkeyClusterObjects {
             spec.notes.warn(
                 Diagnostic(
                     at: entry.keyLocation, "\(YAMLNode.shortened(entry.key)) in spec.config has no effect",
-                    "the operator writes \(YAMLNode.shortened(operatorLine)) after it", instead: "delete the line"))
+                    "the operator writes \(YAMLNode.shortened(operatorLine)) after it", instead: "delete the line"
+                ).advisory)
         }
         return resource.configMap(
             name, file: "valkey.conf", lines: lines + base.map(YAMLDraft.text), others: ValkeyContainers.scripts)

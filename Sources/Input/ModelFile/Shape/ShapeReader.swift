@@ -335,7 +335,7 @@ struct ShapeReader {
         }
         let mastersWithoutReplica = (0..<shape.masters).filter { !shape.hasReplicas($0) }
         if !mastersWithoutReplica.isEmpty, mastersWithoutReplica.count < shape.masters {
-            notes.warn(
+            notes.advise(
                 at: creation.location,
                 "\(mastersWithoutReplica.map(roster.name).joined(separator: ", ")) without a replica",
                 "if such a master fails, its slots are down until it returns",

@@ -29,7 +29,7 @@ extension FoundFiles {
         guard let podTable, manifests.exist else { return [] }
         let objects: [ListedObject] = ListedObject.all(in: documents)
         guard !objects.contains(where: { $0.key.kind == "Pod" }) else {
-            notes.warn(
+            notes.advise(
                 at: podTable.location, "the table of pods is not used", "the manifests have Pod objects",
                 instead: "leave the table out")
             return []

@@ -57,7 +57,8 @@ package struct SelectingObjects {
         func warnIfUnmatched(_ node: YAMLNode?, _ subject: String, _ object: ListedObject) {
             guard let node, !labelsOfAllPods.contains(where: LabelSelector(node).matches) else { return }
             let advice = "to select the servers, use \(PrintableText.line(of: deployment.serverSelector.option))"
-            notes.warn(at: node.location, "\(subject) selects no pod in the input", "it has no effect", instead: advice)
+            notes.advise(
+                at: node.location, "\(subject) selects no pod in the input", "it has no effect", instead: advice)
             notes.findings.append(
                 Finding(
                     .idleSelector, .warning, object.key.reference, "\(subject) selects no pod in the input",

@@ -136,7 +136,8 @@ package struct ClusterListing {
                 Diagnostic(
                     at: location, "two masters",
                     "when one fails the other is not a majority, and no replica is promoted",
-                    instead: "use at least three masters"))
+                    instead: "use at least three masters"
+                ).advisory)
         }
         return warnings
     }

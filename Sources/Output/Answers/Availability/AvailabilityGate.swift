@@ -3,6 +3,7 @@ import Capacity
 import Requests
 import Results
 import Statistics
+import Studies
 import Survival
 import SystemModel
 import Wording

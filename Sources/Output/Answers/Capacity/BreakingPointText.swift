@@ -28,7 +28,7 @@ extension BreakingPoint.Cause {
     var phrase: String {
         switch self {
         case .run(let run, let model):
-            (run.harm == nil ? "the downtime is over the limit, with " : "") + Diagnosis(of: run, in: model).brief
+            (run.harm == nil ? "the downtime is over the limit, with " : "") + EventDiagnosis(of: run, in: model).brief
         case .limit(let limit): "\(limit.reached): \(limit.consequence)"
         }
     }
@@ -53,7 +53,9 @@ extension EventLimit {
             usedMemory: point.usedMemory.rounded(), months: point.months?.finite(decimals: 1),
             date: point.months.flatMap { months in model.workload?.demand.asOf.map { "\($0.adding(months: months))" } },
             cause: point.cause.id, consequence: point.cause.phrase)
-        if case .run(let run, let loaded) = point.cause { diagnosis = Diagnosis(of: run, in: loaded) }
+        if case .run(let run, let loaded) = point.cause {
+            diagnosis = Diagnosis(EventDiagnosis(of: run, in: loaded), loaded)
+        }
         if events.contains(where: { $0.kind == point.kind && $0.result.downtime.p99.value > $0.limit }) {
             overDowntimeLimit = true
         }

@@ -62,7 +62,8 @@ struct ClusterDiff {
     private var lostProtection: LostProtection?
     private var year: [DiffResult.YearFigure]
 
-    init(from old: DiffSide, to new: DiffSide, gate: DiffGate) {
+    /// - Parameter asked: the IDs of the events that the user has named.
+    init(from old: DiffSide, to new: DiffSide, gate: DiffGate, asked: [String] = []) {
         self.gate = gate
         sizes = DiffResult.Size.all(from: old, to: new)
         name = new.overview.name
@@ -71,7 +72,7 @@ struct ClusterDiff {
         events = OverviewDifference(
             from: old.overview.comparable(with: new.overview), to: new.overview.comparable(with: old.overview))
         changes = events.changes
-        figures = DiffFigures(old: old.overview, new: new.overview)
+        figures = DiffFigures(old: old.overview, new: new.overview, asked: asked)
         year = YearChange.figures(from: old, to: new)
         for event in old.overview.eventsAdded(by: new.overview) + new.overview.eventsAdded(by: old.overview) {
             year = []

@@ -11,18 +11,19 @@ struct DiffFigures {
     let new: ClusterOverview
     /// The events that can happen on both sides, but that were simulated on one only.
     var incomparable: Set<String> = []
+    /// The events that the user has named. Of the others, only those that differ then get a row.
+    var asked: [String] = []
     /// Nil if a side is a saved overview, or has no year.
     var causeOfYear: FigureCause?
 
     /// The rows in order: the events (changed ones first), the yearly figures, the first capacity limit, and the sizes.
     func figures(of cluster: DiffResult.Cluster) -> [DiffResult.Figure] {
-        var ids: [String] = []
-        for id in cluster.changes.map(\.id) + (old.events + new.events).map(\.id) where !ids.contains(id) {
-            ids.append(id)
-        }
+        var ids: [String] = (asked + cluster.changes.map(\.id) + (old.events + new.events).map(\.id)).distinct
         // No event was simulated, so only the verdicts can be compared.
         if ids.isEmpty { ids = (new.verdicts ?? []).map(\.id) }
-        let events = ids.map { id in eventRow(id, cluster.changes.first { $0.id == id }) }
+        let events = ids.map { id in eventRow(id, cluster.changes.first { $0.id == id }) }.filter {
+            asked.isEmpty || asked.contains($0.id) || $0.differs
+        }
         let sizes = (cluster.sizes ?? []).map { size in
             Figure(
                 id: size.id, kind: .limit, words: size.words, before: .init(text: size.before),
@@ -49,6 +50,10 @@ struct DiffFigures {
                 let tail: String = Figure.Cell.tail(of: event)
                 if !figure[keyPath: cell].text.contains(tail) { figure[keyPath: cell].text += ", \(tail)" }
             }
+        }
+        if figure.hasLongerTail == true || (change != nil && figure.before.brief == figure.after.brief) {
+            figure.before.brief = nil
+            figure.after.brief = nil
         }
         // The short texts don't show every kind of difference.
         if let change, figure.before.text == figure.after.text {
@@ -121,41 +126,29 @@ struct DiffFigures {
 extension DiffResult.Figure.Cell {
     /// The table cell of a simulated event. An event "ends alone" if the cluster recovers without any intervention.
     fileprivate init(_ event: ClusterOverview.Event) {
-        let median = event.ends == .alone ? Self.time(event.downtime.p50) : event.downtimeColumns.p50
+        let median = event.ends == .alone ? EventEffect.time(event.downtime.p50) : event.downtimeColumns.p50
         let remarks: [String] = Self.remarks(on: event)
-        var effect: String =
-            switch event.ends {
-            case .alone: event.downtime.p99 == 0 ? "stops no writes" : "stops writes for \(median)"
-            case .afterAction, .withTheFault: "stops writes \(median)"
-            case .never: "never finishes"
-            }
-        if !remarks.isEmpty { effect += " (\(remarks.joined(separator: ", ")))" }
         var details: [String] = []
         if event.subject != nil { details.append(event.words) }
         if event.ends == .alone, let tail = event.downtime.p99, tail != 0 {
-            details.append("writes stop for \(Self.time(tail)) \(Phrase.atTail(runs: event.downtime.count))")
+            details.append("writes stop for \(EventEffect.time(tail)) \(Phrase.atTail(runs: event.downtime.count))")
         }
         if let action = event.then { details.append("to recover, \(action.title.lowercasedFirst)") }
         if !event.isExplainedByConsequence, event.then == nil { details.append(event.thenColumn) }
         details.removeAll(where: \.isEmpty)
         self.init(
             text: ([median] + remarks).joined(separator: ", "), value: event.ends == .alone ? event.downtime.p50 : nil,
-            effect: effect, detail: details.isEmpty ? nil : details.joined(separator: "; "),
+            effect: EventEffect(event).predicate, detail: details.isEmpty ? nil : details.joined(separator: "; "),
             isDown: event.status == .down)
         diagnosis = event.diagnosis
+        brief = ([median] + Self.harms(of: event)).joined(separator: ", ")
+        harm = Self.harms(of: event).isEmpty ? nil : Self.harms(of: event).joined(separator: ", ")
+        tail = event.ends == .alone ? event.downtime.p99 : nil
+        isUndecided = event.isUndecided ? true : nil
     }
 
     fileprivate static func tail(of event: ClusterOverview.Event) -> String {
-        event.downtime.labellingTail(time(event.downtime.p99))
-    }
-
-    /// Times below 10 s get a decimal, so that small differences show.
-    private static func time(_ milliseconds: Double?) -> String {
-        // Values outside this range would be rounded to 0.0 s, or to 10.0 s and more.
-        guard let milliseconds, (50..<9950).contains(milliseconds) else {
-            return ClusterOverview.Event.time(milliseconds)
-        }
-        return "\(Digits.fixed(milliseconds / 1000, 1)) s"
+        event.downtime.labellingTail(EventEffect.time(event.downtime.p99))
     }
 
     /// The effects that the median downtime hides.
@@ -165,7 +158,7 @@ extension DiffResult.Figure.Cell {
     }
 
     /// Lasting damage, with its probability if only some runs have it.
-    private static func harms(of event: ClusterOverview.Event) -> [String] {
+    static func harms(of event: ClusterOverview.Event) -> [String] {
         var harms: [String] = []
         let endless = Double(event.downtime.unended) / Double(max(1, event.downtime.count))
         if event.ends == .alone, endless > 0 { harms.append("\(Phrase.use(endless)) stay down") }

@@ -175,7 +175,8 @@ package struct DiffSurvey {
             let (output, file): (String, String) =
                 query.hasSuffix("CLUSTER NODES") ? ("CLUSTER NODES", "nodes.txt") : ("the table of pods", "pods.txt")
             return RoleSource(
-                source: "assumed", notice: "Roles are assumed. Save \(output) \(use).", command: "\(query) > \(file)")
+                source: "assumed", notice: "Roles are assumed. Save \(output) \(use).", command: "\(query) > \(file)",
+                query: query)
         }
     }
 

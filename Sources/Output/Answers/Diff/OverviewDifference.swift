@@ -1,6 +1,7 @@
 import Assessment
 import ClusterModel
 package import Results
+import Studies
 import Survival
 import Wording
 

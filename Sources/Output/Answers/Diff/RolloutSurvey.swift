@@ -8,6 +8,7 @@ import Requests
 import Results
 import Rollouts
 import SafeChanges
+import Studies
 import Survival
 import SystemModel
 import Wording

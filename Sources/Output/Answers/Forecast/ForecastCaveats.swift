@@ -8,15 +8,19 @@ import Wording
 /// Explanations of a forecast that answers another question than the user may expect.
 extension ForecastReport {
     var caveats: [String]? {
-        let lag: [String] = ReplicationLagText(scenario, in: model)?.sentences ?? []
-        let sentences = [emptyWorkers, clientsOfCut].compactMap(\.self) + lag + stepsNotSimulated
+        let sentences: [String] = [clientsOfCut].compactMap(\.self) + cautions
         return sentences.isEmpty ? nil : sentences
+    }
+
+    var cautions: [String] {
+        [emptyWorkers].compactMap(\.self) + (ReplicationLagText(scenario, in: model)?.sentences ?? [])
+            + stepsNotSimulated
     }
 
     /// Says where the clients of a complete cut are. Other network faults have that among their own notes.
     private var clientsOfCut: String? {
         guard !scenario.isPartialNetworkFault else { return nil }
-        let clauses: [String] = scenario.networkAssumptions(in: model, parameterPrefix: "--set scenario.")
+        let clauses: [String] = scenario.networkAssumptions(in: model, parameterPrefix: "--set scenario.").map(\.text)
         return clauses.isEmpty ? nil : "Assumed: \(clauses.joined(separator: "; "))."
     }
 

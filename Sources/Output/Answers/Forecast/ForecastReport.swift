@@ -1,7 +1,7 @@
 import Assessment
 import ClusterModel
 import Experiments
-package import Indirection
+import Indirection
 import RedisCluster
 package import Results
 import SceneCapture
@@ -44,13 +44,13 @@ package struct ForecastReport {
     var isInterrupted = false
     /// The IDs of the steps that `--with` adds to the best change.
     var forcedSteps: [String] = []
-    @Indirect var bestChange: BestChange?
-    var fix: EventFix?
-    @Indirect package var patch: PlannedPatch?
+    @Indirect var advice: RunAdvice?
+    package var patch: PlannedPatch? { advice?.patch }
     /// The remedy, if the fault does not end by itself.
     @Indirect var intervention: Intervention?
     /// Set if the scenario is a network that is half broken.
     var network: NetworkEffect?
+    var networkNotes: [AnswerNote] = []
     var exampleRuns: [RunResult.Example] = []
     /// The picture of the typical run.
     var picture: Scene?
@@ -65,7 +65,9 @@ package struct ForecastReport {
     /// The recommended change. If the report has a picture of the typical run, the change gets a picture of the same
     /// run with the change applied. If that run still does not recover, the change's own example run is drawn instead.
     var change: AdvisedChange? {
+        let bestChange: BestChange? = advice?.bestChange
         var change = BestChangeReport(best: bestChange, modelPath: modelPath, overrides: modelOverrides).change
+        if bestChange?.command != nil { change?.command = advice?.fix?.command }
         guard picture != nil, let run = exampleRuns.typical?.replication, let example = bestChange?.example else {
             return change
         }

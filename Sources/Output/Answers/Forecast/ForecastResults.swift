@@ -48,7 +48,9 @@ extension ForecastReport {
             interrupted: isInterrupted ? true : nil, provenance: envelope.provenance)
         result.verdict = verdict.map { VerdictValue($0.verdict) }
         result.diagnosis = verdict?.diagnosis
-        result.fix = fix
+        result.fix = advice?.fix
+        result.next = advice?.next
+        result.remarks = advice?.remarks
         result.status = verdict?.status
         result.harm = verdict?.harm
         result.requests = requests

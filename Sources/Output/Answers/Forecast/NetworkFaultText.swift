@@ -104,6 +104,11 @@ struct NetworkFaultText {
         return "\(share) of the requests to these servers lose a packet, and take at least 0.2 s longer"
     }
 
+    /// The effects that don't count as downtime.
+    var costs: [AnswerNote] {
+        [lagClause, retransmissions].compactMap(\.self).map { AnswerNote(.but, "\($0.capitalizedFirst).") }
+    }
+
     private static func time(_ time: Double) -> String {
         time > 0 && time < 9.95e9 ? "\(Digits.fixed(time / 1e9, 1)) s" : Phrase.workingTime(time)
     }
@@ -112,7 +117,8 @@ struct NetworkFaultText {
 
     func result(in model: SystemModel, remedy: FailoverRemedy?) -> NetworkEffect {
         let summary: String = "The fault \(effect)." + (lagClause.map { " \($0.capitalizedFirst)." } ?? "")
-        let assumptions: [String] = scenario.networkAssumptions(in: model, parameterPrefix: "--set scenario.")
+        let assumptions: [String] = scenario.networkAssumptions(in: model, parameterPrefix: "--set scenario.").map(
+            \.text)
         let notes: [String?] = [
             retransmissions.map { "\($0)." }, remedy?.obstacle,
             assumptions.isEmpty ? nil : "Assumed: \(assumptions.joined(separator: "; ")).",
@@ -162,7 +168,7 @@ extension Scenario {
     /// Clauses on the clients, and on the connections that a cut spares; empty if the scenario has no cut.
     ///
     /// - Parameter parameterPrefix: the text before a parameter's name on the command line.
-    func networkAssumptions(in model: SystemModel, parameterPrefix: String = "") -> [String] {
+    func networkAssumptions(in model: SystemModel, parameterPrefix: String = "") -> [AssumedClause] {
         let drops: [PacketDrop] = timeline.compactMap(\.action.packetDrop)
         guard !drops.isEmpty else { return [] }
         var clauses: [String] = []
@@ -182,6 +188,6 @@ extension Scenario {
         if !spared.isEmpty, !drops.allSatisfy(\.stopsAllConnections) {
             clauses.append("only the servers' ports are hit, not \(Phrase.list(spared, "or"))")
         }
-        return clauses
+        return clauses.map { AssumedClause($0, isRoutine: true) }
     }
 }

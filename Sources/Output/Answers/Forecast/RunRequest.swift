@@ -9,7 +9,6 @@ import Scenarios
 import SceneCapture
 import Statistics
 import Studies
-import Survival
 import SystemModel
 import Wording
 
@@ -39,7 +38,8 @@ package struct RunRequest {
     private var effort: Effort { options.effort() }
 
     package func answer() throws -> ForecastReport {
-        let (loaded, scenario) = try options.load(scenario: scenarioName)
+        let asked = try AskedScenario(scenarioName, options)
+        let (loaded, scenario) = (asked.loaded, asked.scenario)
         let expectations = try Expressions.expectations(expect, option: "--expect")
         input.host.willSimulate(
             context: "It happened in scenario \(scenario.name) of \(input.name) with --seed \(seed).")
@@ -63,13 +63,14 @@ package struct RunRequest {
             examineNetwork(&report, lags: details.replicationLags)
             report.verdict = try? RunVerdict(report, effort)
         }
-        if details != nil || isPatchWanted { addPlan(to: &report, loaded, scenario) }
-        if report.bestChange == nil { report.fix = fix(for: report, loaded) }
+        if details != nil || isPatchWanted {
+            report.advice = try? RunAdvice(on: report, asked, goal: goal, isPatchWanted: isPatchWanted, options)
+        }
         report.isInterrupted = input.host.isInterrupted
         return report
     }
 
-    /// The most runs that the search for a fix examines. More would not change the result.
+    /// The most runs whose end state is kept. More would not change the result.
     private static let maxExaminedRuns = 10_000
     /// No picture is drawn for more servers than this.
     private static let maxDrawnServers = 60
@@ -116,52 +117,7 @@ package struct RunRequest {
         let remedy: FailoverRemedy? = try? FailoverRemedy.find(report.model, report.scenario, runs: runs, effort)
         report.intervention = remedy?.intervention ?? report.intervention
         report.network = text.result(in: report.model, remedy: remedy)
-    }
-
-    /// Adds the part of the cluster's plan that the scenario needs.
-    private func addPlan(to report: inout ForecastReport, _ loaded: LoadedModel, _ scenario: Scenario) {
-        let runOutcomes = (0..<min(report.table.count, Self.maxExaminedRuns)).map { run in
-            let row = report.table[run]
-            return ScenarioEffect.End(
-                hasRecovered: row.recovered, isFullyRecovered: row.recovered && row.missing.isEmpty,
-                outage: row.unservedAtHorizon ? .infinity : Double(row.anySlotUnserved))
-        }
-        let events = scenario.events(in: loaded.model)
-        let downtimeLimit = events.map { $0.defaultLimit(in: loaded.model) }.min() ?? .infinity
-        // Planning simulates every event, so it is skipped unless this one has a problem, or the user asks for it.
-        let canPlan =
-            runOutcomes.count >= ScenarioEffect.leastRuns && !events.isEmpty && !SampleSize(loaded.model).isHuge
-        let hasProblem = canPlan && runOutcomes.contains { !$0.hasRecovered || $0.outage > downtimeLimit }
-        guard hasProblem || isPatchWanted || goal != nil else { return }
-        let reader = FilePatchReader(loaded, input.rereader()) { [name = scenario.name] in
-            $0.withLayout(forScenario: name).model
-        }
-        // A plan that will be applied is confirmed with as many runs as the overview's.
-        let size = SampleSize(loaded.model)
-        let runs = isPatchWanted ? size.runCount : size.comparisons
-        let today = Assessment(ClusterState(loaded.model), effort.adaptive(upTo: runs))
-        guard let plan = try? Planner(today, goal: goal ?? PlanGoal(), reader: reader).plan(for: events) else { return }
-        report.patch = PlannedPatch(fixes: plan.fixes, reader: reader, input: input)
-        guard let effect = ScenarioEffect(of: plan, on: scenario, before: runOutcomes, effort) else { return }
-        guard effect.measure.effect == .better || isPatchWanted || goal != nil else { return }
-        report.bestChange = BestChange(plan, measure: effect.measure, reader)
-        report.bestChange?.example = effect.example
-    }
-
-    /// A fix for an event that the plan does not improve, such as one that is within its limit.
-    private func fix(for report: ForecastReport, _ loaded: LoadedModel) -> EventFix? {
-        guard let verdict = report.verdict, !SampleSize(loaded.model).isHuge else { return nil }
-        let scenario: Scenario = report.scenario
-        let event: [String] =
-            [scenario.name]
-            + scenario.parameters.map { "\($0.name)=\($0.value)" }.filter {
-                input.overrides.contains("scenario.\($0)") || !($0.hasSuffix("=never") || $0.hasSuffix("=forever"))
-            }
-        var search = FixSearch(
-            options: options, input: input.replacing(overrides: report.modelOverrides), today: loaded, words: event,
-            command: { CommandText.followUp("what-if", input.arguments + $0, report.modelOverrides) })
-        search.triesPlan = report.patch == nil
-        return try? search.fix(for: verdict.result, verdict.diagnosis, in: verdict.assessment)
+        report.networkNotes = text.costs + [remedy?.obstacle.map { AnswerNote(.now, $0) }].compactMap(\.self)
     }
 
     /// The envelope lists everything that affects the numbers, which excludes threads and output formats.

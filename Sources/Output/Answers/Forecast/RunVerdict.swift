@@ -16,6 +16,8 @@ struct RunVerdict {
     let result: FaultResult
     let verdict: Survival.Verdict
     let diagnosis: Diagnosis
+    /// The number of a run that shows the cause.
+    let exampleRun: Int
 
     init(_ report: ForecastReport, _ effort: Effort) throws(Interrupted) {
         let model: SystemModel = report.model
@@ -28,8 +30,10 @@ struct RunVerdict {
         let stalls: Bool = report.network != nil && downtime.p99.value > FaultKind.loseWorker.defaultLimit(in: model)
         verdict =
             stalls && result.runs.harm == nil ? assessment.verdict(of: [fault], .failed(.tooSlow)) : result.verdict
-        diagnosis = Diagnosis(
-            of: result, in: assessment.state, median: downtime.p50.value.isFinite ? downtime.p50.value : nil)
+        let median: Double? = downtime.p50.value.isFinite ? downtime.p50.value : nil
+        let found = EventDiagnosis(of: result, in: assessment.state, median: median)
+        diagnosis = Diagnosis(found, model)
+        exampleRun = found.example.outcome.runNumber
     }
 
     /// The first runs with each kind of damage at the horizon.

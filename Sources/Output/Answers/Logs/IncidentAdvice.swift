@@ -1,4 +1,5 @@
 import Assessment
+import FixChoice
 import LogIncidents
 import LogLines
 import ModelFile
@@ -11,25 +12,20 @@ import SystemModel
 extension LogSummary {
     /// Asks `what-if` about the incident's fault, and adds its forecast, diagnosis and best fix.
     mutating func advise(on incident: Incident, _ loaded: LoadedModel, _ options: StudyOptions) {
-        let size = SampleSize(loaded.model)
-        guard !size.isHuge else { return }
+        guard !SampleSize(loaded.model).isHuge else { return }
+        var usual: StudyOptions = options
+        usual.requestedRuns = nil
+        usual.showsProgress = false
+        let asked = AskedCluster(loaded, usual)
+        let assessment: Assessment = asked.assessment(of: loaded)
         for words in incident.events(isOnKubernetes: loaded.model.kubernetes != nil) {
             guard let question = try? WhatIfQuestion.parse(words, about: loaded),
-                case .success(let simulation)? = WhatIfSide(loaded, question).simulations.first
+                let judged = try? WhatIfSide(loaded, question).firstEvent(in: assessment)
             else { continue }
-            let cluster = Assessment(ClusterState(loaded.model), options.effort(runs: size.runCount, isFixed: false))
-            guard let (faults, assessment) = try? simulation.results(in: cluster), let result = faults.worst else {
-                return
-            }
-            let input: ClusterInput = options.input
-            let search = FixSearch(
-                options: options, input: input, today: loaded, words: words,
-                command: { CommandText.followUp("what-if", input.arguments + $0, input.overrides) })
-            let explanation = Diagnosis(of: result, in: assessment.state)
             event = words.joined(separator: " ")
-            forecast = (result.downtime.p50.value / 1e6).finite(decimals: 0)
-            diagnosis = explanation
-            fix = try? search.fix(for: result, explanation, in: assessment)
+            forecast = (judged.result.downtime.p50.value / 1e6).finite(decimals: 0)
+            diagnosis = Diagnosis(judged.diagnosis, judged.state.model)
+            fix = try? ChosenFix(for: judged, in: QuestionLab(asked, question, unfixed: assessment))?.result
             return
         }
     }

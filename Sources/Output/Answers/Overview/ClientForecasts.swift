@@ -5,6 +5,7 @@ import Statistics
 import Studies
 import Survival
 import SystemModel
+import Wording
 
 /// The brief forecasts of client libraries that other answers include.
 struct ClientForecasts {
@@ -44,6 +45,15 @@ struct ClientForecasts {
         guard let downtime = study.downtime?.p50.value, downtime.isFinite else { return nil }
         let waits = study.rows.map { ClientWait(client: $0.client.name, seconds: ($0.worst / 1e9).finite(decimals: 1)) }
         return (waits, downtime / 1e9)
+    }
+
+    /// The libraries that fare worse than the servers in the last planned event among these IDs.
+    func note(about events: [String]) throws(Interrupted) -> AnswerNote? {
+        guard let kind = ClientEvent.plannedKinds.last(where: { events.contains($0.rawValue) }),
+            let waits = try waits(in: kind),
+            let worst = ClientWaitText.worst(waits.clients.pairs, downtime: waits.downtime)
+        else { return nil }
+        return AnswerNote(.but, "In \(kind.rawValue), \(worst): see rehearse clients.")
     }
 
     /// Nil if the input has no CLIENT LIST.

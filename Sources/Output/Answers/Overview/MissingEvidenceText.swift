@@ -59,12 +59,20 @@ struct MissingEvidenceText {
         return gaps
     }
 
+    /// The unknown facts for a brief answer, which has a note of its own on the roles; nil if there are none.
+    func note(on needs: [MissingEvidence]) -> AnswerNote? {
+        let hasNoteOnRoles: Bool = model.evidence.roles.source == .assumed && model.shape.isReplicated
+        let others: [MissingEvidence] = needs.filter { !hasNoteOnRoles || ![.roles, .replicaCount].contains($0) }
+        return others.isEmpty
+            ? nil : AnswerNote(.assumed, "Unknown: \(others.map(openQuestion).joined(separator: "; ")).")
+    }
+
     private func openQuestion(_ missing: MissingEvidence) -> String {
         switch missing {
         case .roles: "which servers are masters"
         case .replicaCount: "whether each master has a replica"
         case .placement where state.kubernetes == nil: "which servers share a worker or host"
-        case .placement: "which pods share a worker"
+        case .placement: "the worker of each pod"
         case .zones: "the zone of \(workersWithoutZone)"
         case .configuration:
             "the servers' configuration" + (model.evidence.unreadConfiguration.first.map { " (\($0))" } ?? "")
@@ -181,25 +189,6 @@ struct MissingEvidenceText {
             return "kubectl get nodes -o yaml > nodes.yaml    # and pass that file too"
         }
         return "kubectl label node \(Phrase.shellQuoted(worker)) topology.kubernetes.io/zone=ZONE    # for each worker"
-    }
-}
-
-extension Harm {
-    /// The description as a clause.
-    var phrase: String {
-        switch self {
-        case .downAlready: "some slots refuse writes already"
-        case .noQuorum: "no quorum of masters is left"
-        case .shardLost: "a shard has no server that can take over"
-        case .writesRefused: "a master refuses writes"
-        case .storageLost: "every server freezes while it waits for its AOF"
-        case .keysLost: "keys are lost"
-        case .resyncFails: "a server never gets back in sync"
-        case .noRecovery: "the cluster does not always recover"
-        case .doesNotFit: "the workload does not fit"
-        case .hangs: "it never finishes"
-        case .tooSlow: "the downtime is too long"
-        }
     }
 }
 

@@ -41,17 +41,20 @@ struct OverviewHeadline {
             return "\(Phrase.count(unowned, "slot")) without a master; for the others, \(worstOutcome)"
         }
         let outcome: String = worstOutcome
-        if let cause = failedRestart {
-            return Self.restartLead + cause + (outcome.contains(cause) ? "" : "; \(outcome)")
-        }
+        if failedRestart != nil { return "\(Self.restartLead); \(outcome)" }
         return emptyWorkersClause.map { "\($0); \(outcome)" } ?? outcome
     }
 
-    /// The reason why the servers can't start, or why one that restarts can't come back, as a clause. That is not the
+    /// The reason why the servers can't start, or why one that restarts can't come back. That is not the
     /// fault of one event, so it heads the answers that it affects.
-    var standingProblem: String? { state.model.defect?.rawValue ?? failedRestart.map { Self.restartLead + $0 } }
+    var standingProblem: StandingProblem? {
+        if let defect = CauseReader(state.model).defect {
+            return StandingProblem(effect: "the cluster can't work as configured", cause: defect.text)
+        }
+        return failedRestart.map { StandingProblem(effect: Self.restartLead, cause: $0) }
+    }
 
-    private static let restartLead: String = "a restarted server can't come back: "
+    private static let restartLead: String = "a restarted server can't come back"
 
     private var failedRestart: String? {
         let reasons: [Absence.Reason] = [.livenessProbe, .startupProbe, .unnoticedExit, .awaitsName, .unreadableData]
@@ -59,7 +62,9 @@ struct OverviewHeadline {
             event.verdict.harm != nil
                 && event.result.runs.lazy.flatMap(\.outcome.absences).contains { reasons.contains($0.reason) }
         }
-        return affected.map { Diagnosis(of: $0, in: state) }.first { reasons.map(\.rawValue).contains($0.cause) }?.brief
+        return affected.map { EventDiagnosis(of: $0, in: state) }.first {
+            reasons.map(CauseID.absence).contains($0.cause.id)
+        }?.brief
     }
 
     /// Explains why a loss is fatal although there seem to be enough workers.
@@ -97,7 +102,7 @@ struct OverviewHeadline {
             let harm = failed.verdict.harm ?? failed.result.runs.harm
         {
             if harm == .hangs { return "kubectl hangs if \(failed.kind.phrase(in: state))" }
-            return "\(uncertaintyPrefix(failed))if \(failed.phrase), \(Diagnosis(of: failed, in: state).brief)"
+            return "\(uncertaintyPrefix(failed))if \(failed.phrase), \(harm.phrase)"
         }
         let eventsText = survivedEvents(count: events.count)
         let prefix = events.lazy.map(uncertaintyPrefix).first { !$0.isEmpty } ?? ""
@@ -137,7 +142,7 @@ struct OverviewHeadline {
         let needs = event.verdict.needs
         if needs.isEmpty { return "" }
         let lacksOnlyRoles = needs.allSatisfy { $0 == .roles || $0 == .replicaCount }
-        return lacksOnlyRoles ? "if the roles are as assumed, " : "undecided (see *); as simulated, "
+        return lacksOnlyRoles ? "if the roles are as assumed, " : "undecided; as simulated, "
     }
 
     /// Says whether all writes stop or only some. Without a quorum every master sets cluster_state:fail, whatever
@@ -211,4 +216,11 @@ struct OverviewHeadline {
         }
         return state.zones.count == 1 ? "the zone dies: all servers are in \(state.zones[0].displayName)" : nil
     }
+}
+
+/// A problem that affects all events, as clauses.
+struct StandingProblem {
+    /// Short enough for a headline.
+    let effect: String
+    let cause: String
 }

@@ -47,6 +47,8 @@ struct OverviewReport {
     var acceptedLostKeys: String?
     /// The command for this cluster, without options.
     var command = ""
+    /// The command that writes the plan, and the one that asks about an event.
+    var followUps: (patch: String, whatIf: @Sendable (FaultKind) -> String)?
     /// The commands that replay its runs.
     var replay: RunReplay?
     /// The availability objective, a fraction.
@@ -110,7 +112,7 @@ struct OverviewReport {
         let verdictsByKind = verdictsByKind
         let losses = study.losses
         let needs = Set(study.events.flatMap(\.verdict.needs))
-        let gateNote = isGateOnly ? " (only the gate's events were simulated)" : ""
+        let gateNote = isGateOnly ? "; only the gate's events were simulated" : ""
         var overview = ClusterOverview(
             name: clusterName, headline: headline.text + gateNote,
             platform: state.kubernetes == nil ? .processes : .kubernetes,
@@ -145,6 +147,11 @@ struct OverviewReport {
             overview.headline = "nothing left to fix\(scope): \(overview.headline)"
             overview.keepGreen = gateCommand
         }
+        let worst: OverviewEvent? = study.events.first {
+            [.down, .warn].contains($0.status) && accepted[$0.kind] == nil
+        }
+        let closerLook: String? = worst.flatMap { followUps?.whatIf($0.kind) }
+        overview.next = overview.keepGreen ?? (overview.fixes.isEmpty ? closerLook : followUps?.patch)
         return overview
     }
 

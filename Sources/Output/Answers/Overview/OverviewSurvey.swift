@@ -144,7 +144,12 @@ package struct OverviewSurvey: Sendable {
             report.accepted = request.accepted
             report.acceptedLostKeys = gate.acceptedLostKeys
             report.command = CommandText.followUp("overview", options.input.arguments + gateArguments, overrides)
-            report.replay = RunReplay(options.input.replacing(overrides: overrides), seed: options.seed)
+            let input: ClusterInput = options.input.replacing(overrides: overrides)
+            report.followUps = (
+                input.followUp("overview", arguments + options.seedArguments + ["--patch", "fix"]),
+                { input.followUp("what-if", [$0.rawValue] + options.samplingArguments) }
+            )
+            report.replay = RunReplay(input, seed: options.seed)
             report.isGateOnly = scope == .gate
             report.asksAboutZones =
                 gate.kinds(in: state).contains(.loseZone) || request.goal.required.contains(.loseZone)

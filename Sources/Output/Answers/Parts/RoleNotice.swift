@@ -5,6 +5,7 @@ import Requests
 import Results
 import Runbook
 import SavedText
+import Studies
 import Survival
 import SystemModel
 import Wording

@@ -2,6 +2,7 @@ import Kubernetes
 import ModelFile
 import Results
 import Statistics
+import Studies
 import Survival
 import SystemModel
 import Wording

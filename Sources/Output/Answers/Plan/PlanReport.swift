@@ -94,6 +94,7 @@ struct PlanReport {
                 condition: caveats.isEmpty ? nil : caveats.joined(separator: " "),
                 apply: reader.instructions(for: step.fix))
             fix.key = step.fix.kind.traits.id
+            fix.brief = step.fix.brief
             fix.benefit = benefit(of: step)
             // A saving that several steps achieve together is shown with the last of them.
             if let saving = savings.first(where: { $0.steps.last == fix.id }) {
@@ -133,8 +134,8 @@ struct PlanReport {
         summary.safer = plan.safer.map(offer)
         guard !plan.steps.isEmpty else { return summary }
         var cautions = plan.trades.map { "Trade-off: \(deficitText.clause($0))." }
-        if let safeRolesIndex = plan.steps.firstIndex(where: { $0.fix.kind == .safeRoles }) {
-            cautions.append("That depends on step \(safeRolesIndex + 1), which only rehearse apply carries out.")
+        if plan.steps.contains(where: { $0.fix.kind == .safeRoles }) {
+            cautions.append("Only rehearse apply carries out the step roles.")
         }
         cautions += plan.fixes.filter { $0.layout != nil && $0.kind != .safeRoles }.compactMap(\.condition)
         cautions += plan.fixes.filter { $0.kind == .disruptionBudget }.compactMap(\.condition)

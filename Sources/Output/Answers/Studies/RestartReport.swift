@@ -163,7 +163,7 @@ extension RestartResult {
             let deleted = try? today.results(of: .deletePod).worst
             let crashed = try? today.results(of: .crash).worst
             var best: BestChange?
-            if effort.runCount >= ScenarioEffect.leastRuns, let event = deleted ?? crashed,
+            if effort.runCount >= SampleSize.leastForAdvice, let event = deleted ?? crashed,
                 let plan = try? Planner(today, reader: reader).plan(for: [event.kind])
             {
                 best = BestChange(plan, downtimeOf: [(event, "")], reader)

@@ -24,9 +24,14 @@ struct AlternativeCluster {
     private(set) var description: DiffResult.Alternative
     /// The steps as a folder; nil if there are none.
     @Indirect private(set) var patch: PlannedPatch?
+    private(set) var fixes: [Proposal] = []
+    /// The commands and YAML of those steps.
+    private(set) var instructions: @Sendable () -> [String] = { [] }
+    /// Whether the obstacle is a workload that does not fit.
+    private(set) var isOverloaded: Bool = false
     /// The parts of the change whose effect is not known, as sentences.
     private(set) var unknown: [String] = []
-    private(set) var notes: [String] = []
+    private(set) var notes: [AnswerNote] = []
     /// If this cluster can't run, the arguments of a similar `what-if` question whose cluster can.
     private(set) var nextWords: [String]?
     /// True if the change also reassigns roles that are unsafe today. Part of its benefit then comes from those roles.
@@ -81,7 +86,7 @@ struct AlternativeCluster {
         input = input.replacing(overrides: AlternativeReader.merging(input.overrides, with: [budget.text]))
         loaded = try input.read()
         description.settings.append(.init(name: budget.label, before: budget.before, after: budget.after))
-        notes += ["The PodDisruptionBudget changes too, or drains would hang.", caution]
+        notes += ["The PodDisruptionBudget changes too, or drains would hang.", caution].map { AnswerNote(.but, $0) }
     }
 
     /// Records the settings that are not simulated, the workers that are only assumed, and new warnings about settings.
@@ -100,7 +105,9 @@ struct AlternativeCluster {
         let unsimulated = settings.filter { !$0.isSimulated }.map { InputLocation.option($0.text) }
         for warning in loaded.warnings
         where !today.warnings.contains(warning) && !unsimulated.contains(warning.location) {
-            if case .option(let text) = warning.location { notes.append("\(text): \(warning.what): \(warning.why).") }
+            if case .option(let text) = warning.location {
+                notes.append(AnswerNote(.but, "\(text): \(warning.what): \(warning.why)."))
+            }
         }
     }
 
@@ -158,14 +165,11 @@ struct AlternativeCluster {
         guard loaded.isTooLargeToSimulate || (isNewlyOverloaded && question.chains.isEmpty) else { return }
         description.obstacle =
             overload?.clause ?? "a shard would take more than \(WorkloadModel.maxHours) hours to copy and load"
-        description.next = capacityCommand
+        isOverloaded = true
     }
 
-    /// The command that finds the sizes which this cluster needs.
-    var capacityCommand: String { command("capacity") }
-
     /// Another command about the cluster with these settings.
-    func command(_ name: String) -> String { CommandText.followUp(name, input.arguments, input.overrides) }
+    func command(_ name: String, _ words: [String] = []) -> String { input.followUp(name, words) }
 
     /// Whether this alternative changes today's masters or their replicas, while today's roles are unsafe and could be
     /// made safe.
@@ -181,7 +185,11 @@ struct AlternativeCluster {
     }
 
     /// Plans the requested steps on top of the changed settings, and replaces `loaded` with the patched cluster.
-    mutating func addSteps(of question: WhatIfQuestion, gate: Gate, _ options: StudyOptions) throws {
+    ///
+    /// - Parameter optional: the steps that are left out silently if the cluster can't take them.
+    mutating func addSteps(
+        of question: WhatIfQuestion, optional: Set<Proposal.Kind> = [], gate: Gate, _ options: StudyOptions
+    ) throws {
         guard question.hasSteps, description.obstacle == nil else { return }
         let reader = input.patchReader(of: loaded)
         let state = ClusterState(gate.declared(for: loaded.model))
@@ -190,9 +198,10 @@ struct AlternativeCluster {
         let steps = try options.withDefaultRuns(to: loaded.model).study(total: nil) { effort in
             try Planner(Assessment(state, effort), goal: goal, reader: reader).forcedSteps(withPlan: question.takesPlan)
         }
-        for (kind, obstacle) in steps.refusals {
+        for (kind, obstacle) in steps.refusals where !optional.contains(kind) {
             switch obstacle {
-            case .needless(let reason): notes.append("The step \(kind.traits.id) is left out: \(reason).")
+            case .needless(let reason):
+                notes.append(AnswerNote(.but, "The step \(kind.traits.id) is left out: \(reason)."))
             case .impossible(let reason):
                 description.obstacle = "the step \(kind.traits.id) is not possible: \(reason)"
                 return
@@ -205,6 +214,8 @@ struct AlternativeCluster {
             return
         }
         loaded = changed
+        fixes = steps.fixes
+        instructions = { steps.fixes.flatMap(reader.instructions) }
         patch = PlannedPatch(fixes: steps.fixes, reader: reader, input: input)
     }
 }

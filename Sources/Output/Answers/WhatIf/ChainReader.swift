@@ -32,7 +32,7 @@ struct ChainReader {
     /// The events that mean the same in a cluster without NFS, or without Kubernetes.
     private static let counterparts: [String: String] = [
         "nfs-stall": "disk-stall", "delete-master": "kill-master", "delete-replica": "kill-replica",
-        "lose-pod": "kill-master",
+        "lose-pod": "kill-master", "delete-pvc": "lose-volume",
     ]
     /// The largest value of an event's `count` parameter.
     private static let maxCount: Int = 16
@@ -41,7 +41,11 @@ struct ChainReader {
     let loaded: LoadedModel
     let state: ClusterState
     /// The choices that were made for the user, as clauses.
-    var assumptions: [String] = []
+    var assumptions: [AssumedClause] = []
+
+    private mutating func assume(_ clause: String, isRoutine: Bool = false) {
+        assumptions.append(AssumedClause(clause, isRoutine: isRoutine))
+    }
 
     /// Prepares the chain without running it, and adds its choices to `assumptions`.
     mutating func simulation(of chain: [AskedEvent]) throws(QuestionError) -> Simulation {
@@ -53,7 +57,7 @@ struct ChainReader {
             try template(of: event).hitsOneServer && event["count"] == nil
         }
         let chosen = try ChainVictims(chain, hitsOneServer: hitsOneServer, of: question, in: loaded.model)
-        assumptions += chosen.assumptions
+        assumptions += chosen.assumptions.map { AssumedClause($0) }
         for (index, var event) in chain.enumerated() {
             // The previous event's step, as it is numbered once the timeline is sorted.
             let previousStep: Int = combined.timeline.count { $0.at <= startNanoseconds } - 1
@@ -67,7 +71,7 @@ struct ChainReader {
                 // A lag is there at once, so the next event need not wait for it.
                 let delay: Double = chain[index - 1].name == AskedEvent.replicationLag ? 0 : Self.defaultDelay
                 startNanoseconds += Int64(try event["after"].map(duration) ?? delay)
-                if event["after"] == nil, delay > 0 { assumptions.append("the events begin 30 s apart") }
+                if event["after"] == nil, delay > 0 { assume("the events begin 30 s apart") }
                 event.parameters.removeAll { ["after", "shard"].contains($0.name) }
             }
             for part in try scenarios(of: event, hitting: victim, avoiding: &usedPlaces) {
@@ -88,7 +92,7 @@ struct ChainReader {
         }
         let model: SystemModel = combined.needsWrites ? laidOutModel.withWrites.model : laidOutModel.model
         if model.environment.load != loaded.model.environment.load {
-            assumptions.append(
+            assume(
                 "each master takes \(Int(model.environment.load)) writes a second (writes=N sets the total)")
         }
         return .scenario(combined, on: model)
@@ -198,9 +202,7 @@ struct ChainReader {
                 scenario.timeline.append(Scenario.Step(at: Int64(time), action: .uncordon(workers)))
                 scenario.horizon += Int64(time)
             }
-            if let derived = event.derived {
-                scenario.timeline[0].action = derived.adapting(scenario.timeline[0].action)
-            }
+            if let derived = event.derived { scenario.timeline = derived.adapting(scenario.timeline) }
             scenarios.append(scenario)
         }
         recordAssumptions(event, template, victims: chosenPlaces)
@@ -213,9 +215,9 @@ struct ChainReader {
         guard event.derived == .rebootWorker else { return [] }
         let seconds = Int(max(1, (loaded.model.environment.kubernetes.reboot.quantile(0.5) / 1e9).rounded()))
         if state.kubernetes != nil {
-            assumptions.append("a boot takes about \(seconds) s (environment.kubernetesTimings.reboot)")
+            assume("a boot takes about \(seconds) s (environment.kubernetesTimings.reboot)")
         } else if event["for"] == nil {
-            assumptions.append("a boot takes \(seconds) s (for=2min sets another time)")
+            assume("a boot takes \(seconds) s (for=2min sets another time)")
             return ["scenario.for=\(seconds)s"]
         }
         return []
@@ -225,30 +227,30 @@ struct ChainReader {
     private mutating func recordAssumptions(_ event: AskedEvent, _ template: Scenario, victims: [String]) {
         if !victims.isEmpty {
             let remark = state.situations.isKnown ? " (the riskiest)" : ""
-            assumptions.append("\(event.name) hits \(Phrase.list(victims))\(remark)")
+            assume("\(event.name) hits \(Phrase.list(victims))\(remark)")
         }
-        if let explanation = event.derived?.explanation { assumptions.append(explanation) }
+        if let explanation = event.derived?.explanation { assume(explanation, isRoutine: event.derived != .loseVolume) }
         if case .stallDisk? = template.timeline.first?.action {
             let conf: RedisConf = loaded.model.conf
             let isSynced: Bool = conf.appendOnly && conf.appendFsync != .no
-            assumptions.append(
+            assume(
                 isSynced ? "writes wait for the AOF's fsync" : "no AOF is synced, so writes need no disk")
         }
         let defaults: [String] = template.parameters.filter { parameter in
             ["loss", "down", "up", "from", "to", "by", "servers"].contains(parameter.name)
                 && event[parameter.name] == nil
         }.map { "\($0.name)=\($0.value)" }
-        if !defaults.isEmpty { assumptions.append("\(event.name) has \(Phrase.list(defaults))") }
+        if !defaults.isEmpty { assume("\(event.name) has \(Phrase.list(defaults))") }
         // A scenario's question begins with a sentence on what happens. The answer describes a network fault itself.
         if event.derived == nil, FaultKind(rawValue: event.name) == nil, !event.isNetworkFault,
             let end = template.question.firstRange(of: ". ")
         {
-            assumptions.append("\(event.name) is \"\(template.question[..<end.lowerBound])\"")
+            assume("\(event.name) is \"\(template.question[..<end.lowerBound])\"", isRoutine: true)
         }
         if event["for"] == nil, let time = template.parameters.first(where: { $0.name == "for" })?.value,
             event.derived != .rebootWorker
         {
-            assumptions.append("\(event.name) lasts \(time)")
+            assume("\(event.name) lasts \(time)")
         }
     }
 
@@ -381,4 +383,6 @@ struct ChainReader {
 
 extension [AskedEvent] {
     var text: String { map(\.text).joined(separator: " then ") }
+    var words: [String] { [String](map(\.words).joined(separator: ["then"])) }
+    var needsNFS: Bool { allSatisfy { $0.name.split(separator: "-").contains("nfs") } }
 }

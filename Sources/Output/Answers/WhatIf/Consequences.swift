@@ -52,6 +52,6 @@ struct Consequences {
             steps.append("restarts every \(old.kubernetes == nil ? "server" : "pod")\(cost ?? "")")
         }
         guard !steps.isEmpty else { return nil }
-        return "The rollout \(Phrase.list(steps)): rehearse diff simulates it."
+        return "The rollout \(Phrase.list(steps))."
     }
 }

@@ -20,20 +20,16 @@ struct EventDescriptions {
     /// False if the question is about today's cluster alone.
     let hasChange: Bool
 
-    func add(to cluster: inout DiffResult.Cluster) {
-        cluster.figures = cluster.figures?.map { figure in
-            guard figure.kind == .event, events.contains(figure.id) else { return figure }
-            var figure = figure
-            describe(figure.id, in: today, &figure.before)
-            describe(figure.id, in: alternative, &figure.after)
-            return figure
-        }
-        cluster.notes?.insert(contentsOf: notes, at: 0)
-        if let note = unknownZoneNote { cluster.notes?.insert(note, at: 0) }
-        if dependsOnEmptyDataset {
-            cluster.alternative?.assumptions.append("the times are for an empty dataset (--set demand.keys=2M)")
-        }
+    /// The row with these details, if it is that of a named event.
+    func described(_ figure: DiffResult.Figure) -> DiffResult.Figure {
+        guard figure.kind == .event, events.contains(figure.id) else { return figure }
+        var figure = figure
+        describe(figure.id, in: today, &figure.before)
+        describe(figure.id, in: alternative, &figure.after)
+        return figure
     }
+
+    var assumptions: [String] { dependsOnEmptyDataset ? ["the dataset is empty (--set data=6GB)"] : [] }
 
     /// Without a failover, writes wait until a restarted master has loaded its data.
     private var dependsOnEmptyDataset: Bool {
@@ -53,7 +49,7 @@ struct EventDescriptions {
             state.domains.isEmpty, state.kubernetes != nil, !state.isDownAlready,
             overview.verdicts?.first(where: { $0.id == id })?.verdict.verdict == .fails
         else { return nil }
-        return "Why: the input has no zones, but even the loss of one worker can be fatal. Ask about lose-worker first."
+        return "The input has no zones, but even the loss of one worker can be fatal."
     }
 
     private func describe(_ id: String, in side: WhatIfSide.Results, _ cell: inout Cell) {
@@ -71,7 +67,7 @@ struct EventDescriptions {
             case result.runs.count: "with a failover"
             default: "with a failover in \(fraction) of runs"
             }
-        cell.effect? += ", \(clause)"
+        if !hasChange, cell.isDown != true, cell.value != 0 { cell.effect? += ", \(clause)" }
         // Only several events need it here, because the headline has room for one.
         if events.count > 1 { cell.detail = [clause, cell.detail].compactMap(\.self).joined(separator: "; ") }
     }
@@ -84,33 +80,39 @@ struct EventDescriptions {
         let costs: [String] = [network.lagClause, loss].compactMap(\.self)
         let remarks: [String] = Cell.remarks(on: line)
         cell.text = ([network.brief] + remarks).joined(separator: ", ")
-        // The headline has room for the details only if it is about one event, and compares nothing.
-        let hasRoom: Bool = events.count == 1 && !hasChange
-        let inHeadline: [String] = hasRoom ? costs + remarks : []
-        cell.effect =
-            (events.count == 1 ? network.effect : network.shortEffect)
-            + (inHeadline.isEmpty ? "" : " (\(inHeadline.joined(separator: "; ")))")
-        var details: [String] = hasRoom ? [] : costs
+        cell.brief = ([network.brief] + Cell.harms(of: line)).joined(separator: ", ")
+        cell.effect = [
+            events.count == 1 && !hasChange ? network.effect : network.shortEffect, EventEffect(line).damage,
+        ]
+        .compactMap(\.self).joined(separator: ", ")
+        var details: [String] = costs
         if let detail = cell.detail { details.append(detail) }
         if events.count == 1, let delay = network.retransmissions { details.append(delay) }
         cell.detail = details.isEmpty ? nil : details.joined(separator: "; ")
     }
 
     /// The notes on the alternative. One that only some of the events have begins with their IDs.
-    private var notes: [String] {
-        var subjects: [(note: String, ids: [String])] = []
-        for id in events {
-            guard let event = alternative.events[id] else { continue }
-            let remedy: String? = event.remedy?.intervention.map { intervention in
-                let advice = "If no failover comes, \(intervention.title.lowercasedFirst)."
-                return [advice, intervention.risk].compactMap(\.self).joined(separator: " ")
-            }
-            if let note = remedy ?? event.remedy?.obstacle {
-                let index: Int = subjects.firstIndex { $0.note == note } ?? subjects.count
-                if index == subjects.count { subjects.append((note, [])) }
-                subjects[index].ids.append(id)
-            }
+    var notes: [AnswerNote] {
+        let byEvent: [[AnswerNote]] = events.map(notes(on:))
+        var distinct: [AnswerNote] = []
+        for note in byEvent.joined() where !distinct.contains(note) { distinct.append(note) }
+        let attributed: [AnswerNote] = distinct.map { note in
+            let ids: [String] = zip(events, byEvent).filter { $1.contains(note) }.map(\.0)
+            return ids.count == events.count ? note : note.about(Phrase.list(ids))
         }
-        return subjects.map { note, ids in ids.count == events.count ? note : "\(Phrase.list(ids)): \(note)" }
+        return (unknownZoneNote.map { [AnswerNote(.why, $0)] } ?? []) + attributed
+    }
+
+    private func notes(on id: String) -> [AnswerNote] {
+        guard let event = alternative.events[id],
+            let line = alternative.diffSide.overview.events.first(where: { $0.id == id })
+        else { return [] }
+        let remedy: String? = event.remedy?.intervention.map { intervention in
+            let advice = "If no failover comes, \(intervention.title.lowercasedFirst)."
+            return [advice, intervention.risk].compactMap(\.self).joined(separator: " ")
+        }
+        let repair: String? = remedy ?? event.remedy?.obstacle ?? line.diagnosis?.repair
+        let action: AnswerNote? = line.then?.note ?? repair.map { AnswerNote(.now, $0) }
+        return [action, line.status == .down ? nil : line.drift?.note].compactMap(\.self) + (event.network?.costs ?? [])
     }
 }

@@ -11,7 +11,13 @@ struct FirstRuns: Sendable {
 
     private let assessment: Assessment
     /// The events that need no more runs, because they compare clearly with every alternative.
-    private let clearKinds: Set<FaultKind>
+    private let clearKinds: Set<FaultKind>?
+
+    /// - Parameter clearKinds: nil if every event gets as many runs as in an overview.
+    init(assessment: Assessment, clearKinds: Set<FaultKind>? = nil) {
+        self.assessment = assessment
+        self.clearKinds = clearKinds
+    }
 
     /// One for each side, beginning with today's. Nil if these sides can't stop earlier than an overview does.
     static func simulate(_ sides: [LoadedModel], with survey: OverviewSurvey) throws -> [FirstRuns]? {
@@ -35,6 +41,7 @@ struct FirstRuns: Sendable {
     /// An assessment that reuses these runs, and adds more for the events that are not clear.
     func continued(with effort: Effort) -> Assessment {
         let shared = Dictionary(uniqueKeysWithValues: FaultKind.allCases.map { ($0, assessment) })
+        guard let clearKinds else { return Assessment(assessment.state, effort, sharingRunsWith: shared) }
         return Assessment(
             assessment.state, effort.limited(to: Self.maxRuns), sharingRunsWith: shared, stoppingEarly: clearKinds)
     }

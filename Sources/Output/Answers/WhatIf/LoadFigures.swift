@@ -97,7 +97,7 @@ struct LoadFigures {
         return same
     }
 
-    private var missesTarget: Bool { requests?.meetsTarget == false && !isTargetUndecided }
+    var missesTarget: Bool { requests?.meetsTarget == false && !isTargetUndecided }
 
     /// The regression if the user's own latency target is met here, but not in the alternative.
     func missedTarget(in other: LoadFigures) -> DiffResult.Change? {
@@ -131,7 +131,7 @@ struct LoadFigures {
     func note(on figures: [DiffResult.Figure], of other: LoadFigures, isAsked: Bool, baseline: String) -> String? {
         guard other.requests != nil else {
             return isAsked
-                ? "The input shows no traffic, so the latency is not forecast: add --set traffic=10k/s." : nil
+                ? "The input shows no traffic: for the latency, add --set traffic=10k/s." : nil
         }
         let isShown = figures.contains { [Self.latencyID, "highestTraffic"].contains($0.id) && $0.differs }
         let isMissedAlready: Bool = missesTarget

@@ -1,6 +1,7 @@
 import ClusterModel
 import DiscreteEvent
 import RedisCluster
+import Results
 import SystemModel
 import Wording
 
@@ -10,8 +11,8 @@ enum NFSWaits {
     /// the winner.
     private static let savesInFailover: Int = 4
 
-    /// One note, or none if the latency is the same. It has no times, so that all values of a list share it.
-    static func notes(on model: SystemModel, comparedWith today: SystemModel) -> [String] {
+    /// None if the latency is the same. They have no times, so that all values of a list share them.
+    static func notes(on model: SystemModel, comparedWith today: SystemModel) -> [AnswerNote] {
         guard model.isOnNFS, model.environment.nfs.rtt.mean != today.environment.nfs.rtt.mean else { return [] }
         let trips = model.nfsRoundTrips
         let save: String = Phrase.count(trips.save, "NFS round trip")
@@ -21,7 +22,8 @@ enum NFSWaits {
             ? "A save of nodes.conf takes \(save) in the background, so a failover does not wait for it."
             : "A save of nodes.conf blocks a server for \(save), and a failover waits for about \(savesInFailover) "
                 + "saves (\(savesInFailover * trips.save) round trips)."
-        return ["\(nodesConf) A starting server needs \(trips.start) to read it. \(writes(model, trips.fsync))"]
+        let start: String = "A starting server needs \(trips.start) round trips to read nodes.conf."
+        return [AnswerNote(.why, nodesConf)] + [writes(model, trips.fsync), start].map { AnswerNote(.why, $0).routine }
     }
 
     private static func writes(_ model: SystemModel, _ roundTrips: Int) -> String {

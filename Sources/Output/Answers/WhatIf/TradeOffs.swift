@@ -30,8 +30,12 @@ struct TradeOffs {
     /// The event whose lost writes all alternatives show, so that their figures can share a row.
     private var eventWithLostWrites: String?
 
-    init(today: WhatIfSide.Results, alternatives: [WhatIfSide.Results]) {
+    /// The IDs of the events that the user has named.
+    private let asked: [String]
+
+    init(today: WhatIfSide.Results, alternatives: [WhatIfSide.Results], asked: [String] = []) {
         self.today = today
+        self.asked = asked
         eventWithLostWrites = eventWhoseLostWritesChangeMost(in: alternatives)
     }
 
@@ -111,12 +115,15 @@ struct TradeOffs {
         let before = try falseFailoversToday.value { () throws(Interrupted) in try estimate(today) }
         let after = try estimate(other)
         var figure: Figure = Self.figure(
-            "falseFailovers", "false failovers a month", from: before.total.value, to: after.total.value,
+            Figure.falseFailoversID, "false failovers a month", from: before.total.value, to: after.total.value,
             differs: Self.differ(before.total, after.total, by: TimeoutTradeoff.negligible))
         figure.estimate =
             after.total.value > before.total.value ? after.mainEstimate(in: new) : before.mainEstimate(in: old)
-        if !before.canFailOver { figure.before.text = "failovers stall" }
-        if !after.canFailOver { figure.after.text = "failovers stall" }
+        if !before.canFailOver { figure.before.text = "unknown" }
+        if !after.canFailOver {
+            figure.after.text = "unknown"
+            figure.after.detail = "elections don't finish in time, so false failovers can't be counted"
+        }
         let isSideEffectOfHarm: Bool = figure.verdict == .better && Self.onlyDelaysElections(new, comparedWith: old)
         if isSideEffectOfHarm || !before.canFailOver || !after.canFailOver { figure.verdict = nil }
         return figure.explained(by: figure.verdict == .worse ? .falseFailovers(after, in: new) : nil)
@@ -144,13 +151,13 @@ struct TradeOffs {
         guard let before = mean(today), let after = mean(other), let changed = other.events[event] else { return nil }
         let cause: FigureCause? = .lostWrites(in: changed.result.runs.map(\.outcome), changed.assessment.model)
         return Self.figure(
-            "writesLost", today.events.count == 1 ? "lost writes" : "lost writes in \(event)",
+            Figure.lostWritesID, asked == [event] ? "lost writes" : "lost writes in \(event)",
             from: before.value.rounded(), to: after.value.rounded(), differs: Self.differ(before, after, by: 1)
         ).explained(by: after.value.rounded() > 0 ? cause : nil)
     }
 
     private func eventWhoseLostWritesChangeMost(in alternatives: [WhatIfSide.Results]) -> String? {
-        let figures = today.events.keys.sorted().flatMap { event in
+        let figures = (asked.isEmpty ? today.events.keys.sorted() : asked).flatMap { event in
             alternatives.compactMap { lostWrites(in: event, with: $0) }.map { (event: event, figure: $0) }
         }
         // A regression counts most, then the size of the change, and then the number itself.
@@ -179,7 +186,7 @@ struct TradeOffs {
         // Without a quorum of masters, all shards stop with either value of the directive.
         let lacksQuorum: Bool =
             other.onlyEvent?.result.runs.contains { run in
-                run.outcome.delays.contains { $0.hindrance?.kind == .noQuorum }
+                run.outcome.delays.contains { $0.hindrance?.kind.lacksVoters == true }
             } ?? false
         return figure.explained(by: after == new.shape.masters && !lacksQuorum ? .allShardsDown(in: new) : nil)
     }

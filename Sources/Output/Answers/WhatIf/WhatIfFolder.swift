@@ -52,6 +52,7 @@ package enum WhatIfFolder {
             cluster.plan = folder.cost
             // The plan's summary repeats the risk of a raised PodDisruptionBudget.
             cluster.notes?.removeAll { folder.cost.summary.contains($0) }
+            cluster.alternative?.remarks?.removeAll { folder.cost.summary.contains($0.text) }
             return .change(folder)
         } catch let refusal as NoSafeWay {
             cluster.noPlan = refusal.reason

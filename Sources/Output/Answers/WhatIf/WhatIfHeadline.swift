@@ -4,184 +4,132 @@ import Results
 import Studies
 import Wording
 
-/// The answer of `what-if` in one sentence.
+/// The answer of `what-if` in one sentence: the result that was asked for, and the worst effect of the change.
 struct WhatIfHeadline {
     private typealias Figure = DiffResult.Figure
 
     private var headlineOfToday: String = ""
-    /// Set if the workload fits today, but not in the alternative.
-    private var overload: String?
+    /// Set if the alternative's servers can't start, can't come back, or can't hold their workload.
+    private(set) var problem: StandingProblem?
+    /// Today's cluster has that problem too.
+    private var isProblemOld: Bool = false
     /// The change leaves a limit undecided.
     private var mayNotFit: Bool = false
-    private var standingProblem: String?
-    /// Set if only the alternative exceeds a limit, even one that is not enforced.
-    private var exceededLimit: String?
-    /// The alternative's gain may come from roles that need no change of the cluster.
-    var hasSaferRoles: Bool = false
 
     /// For an alternative that was not simulated.
     init() {}
 
     init(today: WhatIfSide.Results, alternative: WhatIfSide.Results) {
         headlineOfToday = today.diffSide.overview.headline
-        let isOld: Bool =
-            today.standingProblem != nil && today.report.study.assessment !== alternative.report.study.assessment
-        standingProblem = alternative.standingProblem.map { isOld ? "with or without the change, \($0)" : $0 }
-        if today.report.study.assessment.overload == nil {
-            overload = alternative.report.study.assessment.overload?.verdict
-        }
-        exceededLimit = Consequences(today: today, alternative: alternative).exceededLimit
-        if let exceededLimit, overload != nil, alternative.report.study.assessment.overload?.mayFit == true,
-            alternative.report.doubt == nil
+        let exceeded: String? = Consequences(today: today, alternative: alternative).exceededLimit
+        mayNotFit = exceeded == nil && alternative.report.doubt?.isNew(since: today.diffSide) == true
+        if let standing = alternative.standingProblem {
+            problem = standing
+            isProblemOld = today.standingProblem != nil
+        } else if let overload = alternative.report.study.assessment.overload, !mayNotFit,
+            today.report.study.assessment.overload == nil
         {
-            overload = "the workload does not fit: \(exceededLimit)"
-        }
-        if exceededLimit == nil, alternative.report.doubt?.isNew(since: today.diffSide) == true {
-            overload = nil
-            mayNotFit = true
+            let isKnown: Bool =
+                !overload.isAssumed && (!overload.mayFit || (exceeded != nil && alternative.report.doubt == nil))
+            problem = StandingProblem(
+                effect: "the workload \(isKnown ? "does" : "may") not fit", cause: exceeded ?? overload.clause)
+        } else if let exceeded {
+            problem = StandingProblem(effect: "a capacity limit is exceeded", cause: exceeded)
         }
     }
 
     func text(of cluster: DiffResult.Cluster) -> String {
-        let effect: String = effect(in: cluster)
-        guard let standingProblem, !effect.contains(standingProblem) else { return effect }
-        return "\(standingProblem); \(effect)"
-    }
-
-    private func effect(in cluster: DiffResult.Cluster) -> String {
         guard let alternative = cluster.alternative else { return cluster.summary }
-        if let obstacle = alternative.obstacle { return "\(alternative.label) can't run: \(obstacle)" }
-        let events = (cluster.figures ?? []).filter { $0.kind == .event }
+        let label: String = alternative.label.split(separator: " ").count > 3 ? "these changes" : alternative.shortLabel
+        if alternative.obstacle != nil { return "with \(label), the cluster can't run" }
+        let asked: [Figure] = cluster.askedEvents
+        let isInDoubt: Bool =
+            asked.isEmpty
+            ? cluster.unknown?.isEmpty == false || !alternative.missing.isEmpty
+            : cluster.unknown?.isEmpty == false || asked.contains { $0.after.isUndecided == true }
+        let doubt: String = isInDoubt && !mayNotFit ? ", as far as is known" : ""
+        let lead: String = isProblemOld ? problem.map { "\($0.effect); " } ?? "" : ""
         // The label is empty if the question changes nothing, and only asks about today's cluster.
-        guard !alternative.label.isEmpty else {
-            if alternative.events.isEmpty { return headlineOfToday }
-            return events.prefix(3).map { "\($0.id) \($0.after.effect ?? $0.after.text)" }.joined(separator: "; ")
-        }
-        if let overload { return "with \(alternative.label), \(overload)" }
-        let change = alternative.label + (hasSaferRoles ? " and safer roles (which you can have today too)" : "")
-        let onlyEvent: Figure? = alternative.events.count == 1 ? events.first : nil
-        if let harm = cluster.harmClause {
-            let answer: String? = onlyEvent.map { Self.clause(aboutEvent: $0, baseline: alternative.baseline) }
-            return "with \(change), " + [harm, exceededLimit, answer].compactMap(\.self).joined(separator: "; ")
-        }
-        if mayNotFit {
-            let answer: String? = onlyEvent.map { Self.clause(aboutEvent: $0, baseline: alternative.baseline) }
-            let worse: [Figure] = events.filter { cluster.standing(of: $0) == .worse }
-            let others: [String] = answer.map { [$0] } ?? Self.clauses(aboutEvents: worse, in: cluster)
-            return (["with \(change), it is unknown whether the workload fits"] + others).joined(separator: "; ")
-        }
-        if let event = onlyEvent {
-            let costs = clauses(.worse, in: cluster, includesEvents: false)
-            let effect = "with \(change), \(Self.clause(aboutEvent: event, baseline: alternative.baseline))"
-            if costs.isEmpty { return effect + (cluster.unknown?.isEmpty == false ? ", as far as is known" : "") }
-            let conjunction = event.verdict == .worse ? "and" : "but"
-            return "\(effect), \(conjunction) \(Phrase.list(costs))"
-        }
-        return "with \(change), \(balance(of: cluster))"
+        guard label.isEmpty else { return "\(lead)with \(label), \(balance(of: cluster))\(doubt)" }
+        guard let worst = asked.max(by: { $0.after.severity < $1.after.severity }) else { return headlineOfToday }
+        let scope: String = asked.count > 1 ? "at worst, " : ""
+        return "\(lead)\(scope)\(Self.effect(of: worst))\(doubt)"
     }
 
-    /// A clause that sets the main improvements against the main regressions.
+    private static func effect(of event: Figure) -> String {
+        let name: String = event.id.split(separator: " ").count > 6 ? "this sequence" : event.id
+        return "\(name) \(event.after.effect ?? event.after.text)"
+    }
+
+    /// Sets the named event, or else the largest gain, against the worst harm.
     private func balance(of cluster: DiffResult.Cluster) -> String {
-        let gains = Phrase.list(clauses(.better, in: cluster, includesEvents: true))
-        let costs = Phrase.list(clauses(.worse, in: cluster, includesEvents: true))
-        let figures = cluster.figures ?? []
-        let isInDoubt = cluster.unknown?.isEmpty == false || cluster.alternative?.missing.isEmpty == false
-        let doubt = isInDoubt ? " as far as is known" : ""
-        let changesEvents = figures.contains { $0.kind == .event && ($0.verdict != nil || $0.hasLongerTail == true) }
-        switch (gains.isEmpty, costs.isEmpty) {
-        case (true, true):
-            let limit = figures.first { $0.id == Figure.firstLimitID && $0.differs }
-            return "no event gets better or worse\(doubt)"
-                + (limit.map { ", and the first limit is the \($0.after.text)" } ?? "")
-        case (false, true): return "\(gains), and no event gets worse\(doubt)"
-        case (true, false):
-            return changesEvents ? "\(costs), and no event gets better" : "\(costs); no event changes\(doubt)"
-        case (false, false):
-            let hasRegression: Bool = exceededLimit != nil || figures.contains { cluster.standing(of: $0) == .worse }
-            return hasRegression ? "\(costs), although \(gains)" : "\(gains), but \(costs)"
-        }
-    }
-
-    private static func clause(aboutEvent event: Figure, baseline: String) -> String {
-        if event.hasLongerTail == true {
-            return "\(event.id) has a longer tail, despite a shorter median: \(event.after.text) "
-                + "(\(baseline): \(event.before.text))"
-        }
-        let effect = "\(event.id) \(event.after.effect ?? event.after.text)"
-        if event.differs { return "\(effect) (\(baseline): \(event.before.text))" }
-        if event.before.effect == event.after.effect { return "\(effect), as \(baseline)" }
-        return "\(effect) (\(baseline) it \(event.before.effect ?? event.before.text))"
-    }
-
-    /// The two most important changes in one direction.
-    private func clauses(_ direction: DiffResult.Change.Direction, in cluster: DiffResult.Cluster, includesEvents: Bool)
-        -> [String]
-    {
-        let baseline = cluster.alternative?.baseline ?? "today"
-        let figures = (cluster.figures ?? []).filter { figure in
-            // The load of a cluster that has no traffic today counts as a cost.
-            let isNewLoad = figure.kind == .load && figure.differs && figure.before.value == nil
-            return figure.verdict ?? (isNewLoad ? .worse : nil) == direction
-        }
-        let verb = direction == .worse ? "rise" : "fall"
-        // Of the rows about load, the headline has the first.
-        let load = figures.filter { $0.kind == .load }.prefix(1).map { figure in
-            let subject = figure.id == LoadFigures.evictionID ? figure.words : "the \(figure.words) is"
-            return "\(subject) \(figure.after.text) (\(baseline): \(figure.before.text))" + figure.estimateClause
-        }
-        var events = includesEvents ? Self.clauses(aboutEvents: figures.filter { $0.kind == .event }, in: cluster) : []
-        let longerTails: [String] = (cluster.figures ?? []).filter { $0.hasLongerTail == true }.map(\.id)
-        if direction == .worse, includesEvents, !longerTails.isEmpty {
-            events.append("the slowest runs of \(Phrase.list(longerTails)) take longer")
-        }
-        if direction == .worse, let others = cluster.alternative?.otherRegressions, !others.isEmpty {
-            let subject = Phrase.count(others.count, "other event")
-            let ending = others.count == 1 ? "s" : ""
-            let isUndecided = others.allSatisfy { $0.becomesUndecided == true }
-            events.append(isUndecided ? "\(subject) become\(ending) undecided" : "\(subject) get\(ending) worse")
-        }
-        var clauses = cluster.figures?.first?.kind == .load ? load + events : events + load
-        if direction == .worse, let exceededLimit { clauses.insert(exceededLimit, at: 0) }
-        for figure in figures {
-            let range = "from \(figure.before.text) to \(figure.after.text)"
-            switch figure.kind {
-            case .event, .load, .resource: continue
-            case .year: clauses.append("\(figure.words) \(verb)s \(range)" + figure.estimateClause)
-            case .limit where direction == .worse && exceededLimit != nil: continue
-            case .limit: clauses.append("the \(figure.words) needs \(figure.after.text)")
-            case .tradeOff where [Figure.survivorsID, Figure.resyncSurvivorsID].contains(figure.id):
-                let time = figure.id == Figure.survivorsID ? "while servers are away" : "during the resync"
-                clauses.append("the survivors have \(figure.after.text) \(time)")
-            case .tradeOff where figure.id == Figure.failedRequestsID:
-                clauses.append("the \(figure.words) \(verb) \(range)")
-            case .tradeOff where figure.after.text == "1":
-                clauses.append("the \(figure.words) \(verb) \(range)" + figure.estimateClause)
-            case .tradeOff:
-                clauses.append(
-                    "there are \(figure.after.text) \(figure.words) (\(baseline): \(figure.before.text))"
-                        + figure.estimateClause)
+        if let problem, !isProblemOld { return problem.effect }
+        if cluster.askedEvents.count == 1, let event = cluster.askedEvents.first {
+            let isSame: Bool = !event.differs && event.before.isDown == event.after.isDown
+            let answer: String = Self.effect(of: event)
+            guard let harm = harms(in: cluster, besides: event.id).first else {
+                return answer + (isSame ? ", much as before" : "")
             }
+            return "\(answer), \(event.verdict == .worse ? "and" : "but") \(harm)"
         }
-        let findings = (cluster.newFindings ?? []).filter { $0.severity != .note }
-        // The first pods that are tied to their workers cause a finding too, which has its clause already.
-        let namedFindings: Int = figures.count { $0.id == TradeOffs.tiedPodsID && $0.before.value == 0 }
-        if direction == .worse, clauses.isEmpty, let risk = findings.first?.headline {
-            clauses.append("there is a new risk (\(risk))")
-        } else if direction == .worse, findings.count > namedFindings {
-            clauses.append("it causes \(Phrase.count(findings.count, "new finding"))")
+        let harms: [String] = harms(in: cluster)
+        if cluster.harmClause != nil || mayNotFit { return harms[0] }
+        switch (gains(in: cluster).first, harms.first) {
+        case (let gain?, let harm?): return "\(gain), but \(harm)"
+        case (let gain?, nil): return "\(gain), and no event gets worse"
+        case (nil, let harm?):
+            return cluster.changes.isEmpty
+                ? "\(harm), and no event changes" : harms.prefix(2).joined(separator: ", and ")
+        case (nil, nil): return "no event gets better or worse"
         }
-        return Array(clauses.prefix(2))
     }
 
-    /// One clause for events that change in the same direction. Those that only become undecided count if all do.
-    private static func clauses(aboutEvents figures: [Figure], in cluster: DiffResult.Cluster) -> [String] {
-        let decided = figures.filter { cluster.standing(of: $0) != .undecided }
-        let events = decided.isEmpty ? figures : decided
-        guard let direction = events.first?.verdict else { return [] }
-        let subject = events.count > 2 ? "\(events.count) events" : Phrase.list(events.map(\.id))
-        let ending = events.count == 1 ? "s" : ""
-        return [
-            decided.isEmpty ? "\(subject) become\(ending) undecided" : "\(subject) get\(ending) \(direction.rawValue)"
+    /// The worst first.
+    private func harms(in cluster: DiffResult.Cluster, besides asked: String? = nil) -> [String] {
+        let figures: [Figure] = (cluster.figures ?? []).filter { $0.id != asked }
+        let worse: [Figure] = figures.filter { $0.verdict == .worse }
+        let events: [Figure] = worse.filter { $0.kind == .event }
+        let broken: [String] = cluster.brokenEvents.filter { $0 != asked }
+        // The load of a cluster that has no traffic today counts as a cost.
+        let load: Figure? = figures.first {
+            $0.kind == .load && ($0.verdict == .worse || ($0.verdict == nil && $0.differs && $0.before.value == nil))
+        }
+        let others: [Figure] = worse.filter { [.limit, .year, .tradeOff].contains($0.kind) }
+        let findings: Int = (cluster.newFindings ?? []).count { $0.severity != .note }
+        let clauses: [String?] = [
+            broken.isEmpty ? nil : "the cluster no longer survives \(Self.names(broken))",
+            mayNotFit ? "it is unknown whether the workload fits" : nil,
+            figures.first?.kind == .load ? load?.changeClause : nil,
+            Self.clause(events.filter { cluster.standing(of: $0) != .undecided }, "get", "worse"),
+            cluster.wearOff?.clause, load?.changeClause, others.first?.changeClause,
+            Self.clause(figures.filter { $0.hasLongerTail == true }, "get", "a longer tail"),
+            Self.clause(events.filter { cluster.standing(of: $0) == .undecided }, "become", "undecided"),
+            findings > 0 ? "the input has \(Phrase.count(findings, "new risk"))" : nil,
         ]
+        return clauses.compactMap(\.self).distinct
+    }
+
+    /// The largest first.
+    private func gains(in cluster: DiffResult.Cluster) -> [String] {
+        let better: [Figure] = (cluster.figures ?? []).filter { $0.verdict == .better && $0.kind != .resource }
+        let cured: [String] = cluster.curedEvents.map(\.id)
+        let clauses: [String?] = [
+            cured.isEmpty
+                ? nil : "the cluster survives \(Self.names(cured))\(cluster.wearOff == nil ? "" : " at first")",
+            better.first?.kind == .load ? better.first?.changeClause : nil,
+            Self.clause(better.filter { $0.kind == .event }, "get", "better"), better.first?.changeClause,
+        ]
+        return clauses.compactMap(\.self)
+    }
+
+    private static func names(_ ids: [String]) -> String {
+        Phrase.list(ids.count > 2 ? [ids[0], Phrase.count(ids.count - 1, "other event")] : ids)
+    }
+
+    /// "drain gets worse"; nil without events.
+    private static func clause(_ events: [Figure], _ verb: String, _ rest: String) -> String? {
+        guard !events.isEmpty else { return nil }
+        let subject: String = events.count > 2 ? "\(events.count) events" : Phrase.list(events.map(\.id))
+        return "\(subject) \(verb)\(events.count == 1 ? "s" : "") \(rest)"
     }
 }

@@ -1,5 +1,6 @@
 import Assessment
 import ClusterModel
+import FixChoice
 import ModelFile
 import Requests
 import Results
@@ -17,17 +18,25 @@ struct WhatIfSide {
     /// By the index of the question's chain. An error means that this version of the cluster has no such event.
     private(set) var simulations: [Result<ChainReader.Simulation, QuestionError>] = []
     /// The choices that were made for the events, as clauses.
-    let assumptions: [String]
+    let assumptions: [AssumedClause]
     let question: WhatIfQuestion
     var firstRuns: FirstRuns?
 
     /// The worst result of an event, and the assessment that can repeat its runs.
     struct Event {
-        let result: FaultResult
-        let assessment: Assessment
+        let judged: JudgedEvent
         /// Set if the event is a network that is half broken.
         var network: NetworkFaultText?
         var remedy: FailoverRemedy?
+
+        var result: FaultResult { judged.result }
+        var assessment: Assessment { judged.assessment }
+
+        fileprivate var shardsDown: Int {
+            let (simulation, run) = assessment.medianRun(of: result)
+            _ = simulation.replicate(run)
+            return Int(simulation.shardCounts.map(\.unwritable).max() ?? 0)
+        }
 
         /// Describes the network fault, if the event is one, and finds its remedy.
         fileprivate mutating func examineNetwork(of scenario: Scenario) throws(Interrupted) {
@@ -47,21 +56,12 @@ struct WhatIfSide {
         /// By the event's ID.
         var events: [String: Event] = [:]
         /// The most shards that refuse writes at once in a median run. The event is the question's only chain, or a
-        /// hung master if it has no chains. Nil if it has several. If the event can hit different workers or zones,
-        /// this is the maximum over them.
+        /// hung master if it has no chains. Nil if it has several.
         var shardsDown: Int?
         /// The event of a question that has exactly one.
         var onlyEvent: Event?
         /// See `OverviewHeadline.standingProblem`.
-        var standingProblem: String?
-
-        fileprivate mutating func countShards(in faults: [FaultResult], _ assessment: Assessment) {
-            shardsDown = faults.map { result in
-                let (simulation, run) = assessment.medianRun(of: result)
-                _ = simulation.replicate(run)
-                return Int(simulation.shardCounts.map(\.unwritable).max() ?? 0)
-            }.max()
-        }
+        var standingProblem: StandingProblem?
     }
 
     init(_ loaded: LoadedModel, _ question: WhatIfQuestion) {
@@ -83,8 +83,14 @@ struct WhatIfSide {
 
     /// Whether a chain has only faults of NFS, so that it can't happen to a cluster on other storage.
     func needsNFS(inChain index: Int) -> Bool {
-        guard error(inChain: index) == nil else { return false }
-        return question.chains[index].allSatisfy { $0.name.split(separator: "-").contains("nfs") }
+        error(inChain: index) == nil && question.chains[index].needsNFS
+    }
+
+    /// The first chain's event, without the work that only a comparison needs. Nil if it can't happen.
+    func firstEvent(in cluster: Assessment) throws(Interrupted) -> JudgedEvent? {
+        guard case .success(let simulation)? = simulations.first else { return nil }
+        let (faults, assessment) = try simulation.results(in: cluster)
+        return JudgedEvent(faults, in: assessment)
     }
 
     /// The results of this side, and then those of the others. The first of these is simulated at the same time as this
@@ -103,14 +109,15 @@ struct WhatIfSide {
         return try [own, other] + others.dropFirst().map { try $0.simulate(with: survey, sets: sets) }
     }
 
-    /// Simulates the question's chains, or all events of the overview if it has none.
+    /// Simulates the question's chains. A change is judged by all events of the overview too.
     ///
     /// - Throws: only `Interrupted`.
-    private func simulate(with survey: OverviewSurvey, sets: [String]?) throws -> Results {
+    func simulate(with survey: OverviewSurvey, sets: [String]?) throws -> Results {
         var survey = survey
         survey.findsBreakingPoints = false
         survey.firstRuns = firstRuns
-        if !question.chains.isEmpty {
+        let coversAllEvents: Bool = question.chains.isEmpty || question.hasChange
+        if !coversAllEvents {
             survey.onlyEvents = simulations.compactMap { if case .success(.kind(let kind)) = $0 { kind } else { nil } }
         }
         let report = try DiffSurvey.complete(survey.report(of: loaded, sets: sets))
@@ -118,20 +125,22 @@ struct WhatIfSide {
         results.standingProblem = report.headline.standingProblem
         // Events are sorted worst first, so the worst of each kind is stored last.
         for event in report.study.events.reversed() {
-            results.events[event.kind.rawValue] = Event(result: event.result, assessment: report.study.assessment)
+            results.events[event.kind.rawValue] = Event(judged: JudgedEvent(event, in: report.study.assessment))
         }
         guard !question.chains.isEmpty else {
-            results.countShards(
-                in: report.study.events.filter { $0.kind == .freeze }.map(\.result), report.study.assessment)
+            results.shardsDown = results.events[FaultKind.freeze.rawValue]?.shardsDown
             return results
         }
-        results.diffSide.overview.verdicts?.removeAll { kind in !question.chains.contains { $0.text == kind.id } }
+        if !coversAllEvents {
+            results.diffSide.overview.verdicts?.removeAll { kind in !question.chains.contains { $0.text == kind.id } }
+        }
         try survey.options.study(total: nil) { _ in
             for case (let chain, .success(let simulation)) in zip(question.chains, simulations) {
                 try simulateChain(simulation, id: chain.text, to: &results)
             }
         }
         if question.chains.count == 1 { results.onlyEvent = results.events[question.chains[0].text] }
+        results.shardsDown = results.onlyEvent?.shardsDown
         return results
     }
 
@@ -139,10 +148,9 @@ struct WhatIfSide {
     private func simulateChain(_ simulation: ChainReader.Simulation, id: String, to results: inout Results)
         throws(Interrupted)
     {
-        let (faults, assessment) = try simulation.results(in: results.report.study.assessment)
-        if question.chains.count == 1 { results.countShards(in: faults, assessment) }
         // The overview leaves out some events, such as spot interruptions of a cluster without spot workers.
         guard results.events[id] == nil else { return }
+        let (faults, assessment) = try simulation.results(in: results.report.study.assessment)
         var study = OverviewStudy(assessment)
         study.addEvents(of: faults)
         try study.findInterventions()
@@ -151,7 +159,7 @@ struct WhatIfSide {
         var event = results.report.event(worst)
         event.id = id
         results.diffSide.overview.events.append(event)
-        results.events[id] = Event(result: worst.result, assessment: assessment)
+        results.events[id] = Event(judged: JudgedEvent(worst, in: assessment))
         if case .scenario(let scenario, _) = simulation { try results.events[id]?.examineNetwork(of: scenario) }
     }
 }

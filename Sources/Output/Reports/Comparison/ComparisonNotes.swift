@@ -47,7 +47,7 @@ struct ComparisonNotes {
     /// Details on the events that the user named, such as the state that each leaves behind.
     var details: [String] {
         guard table.isNarrowed else { return [] }
-        let events = table.allRows.filter { $0.first.kind == .event }
+        let events = table.allRows.filter { alternatives[0].events.contains($0.first.id) }
         return events.flatMap { row in
             zip(table.names, table.cells(of: row)).compactMap { name, cell -> String? in
                 guard let detail = cell?.detail else { return nil }
@@ -69,12 +69,7 @@ struct ComparisonNotes {
     }
 
     /// The best fix for the event in question, or a sentence that says that there is none.
-    var fix: String? {
-        guard let alternative = alternatives.last(where: { $0.fix != nil }), let text = alternative.fix?.text else {
-            return nil
-        }
-        return clusters.count > 1 ? "With \(alternative.label): \(text)" : text
-    }
+    var fix: String? { alternatives.compactMap(\.fix).last?.paragraph }
 
     /// Everything that is undecided or that could not be done. No screen leaves these out.
     private var openPoints: [String] {
@@ -90,11 +85,8 @@ struct ComparisonNotes {
         return caveats
     }
 
-    /// The remarks on the alternatives, the most important first.
-    var notes: [String] { attributed { $0.notes ?? [] } }
-
-    /// The open points, and some of the `notes`.
-    func caveats(with notes: [String]) -> [String] { openPoints + notes }
+    /// The open points, and the remarks on the alternatives.
+    var caveats: [String] { openPoints + attributed { $0.notes ?? [] } }
 
     /// The distinct lines of all alternatives. A line that only some of them have begins with their labels.
     private func attributed(_ lines: (DiffResult.Cluster) -> [String]) -> [String] {
@@ -105,9 +97,11 @@ struct ComparisonNotes {
         }
     }
 
-    /// At most one line, about events that get worse although the user did not ask about them.
+    /// At most one line, about events that get worse but have no row, as in the results of earlier releases.
     private var otherRegressions: [String] {
-        let all = alternatives.flatMap(\.otherRegressions)
+        let all = alternatives.flatMap(\.otherRegressions).filter { change in
+            !table.allRows.contains { $0.first.id == change.id }
+        }
         let decided = all.filter { $0.becomesUndecided != true }
         let changes = decided.isEmpty ? all : decided
         guard let first = changes.first else { return [] }
@@ -141,12 +135,5 @@ struct ComparisonNotes {
     var usage: String? {
         guard table.hasNoChange, !table.isNarrowed else { return nil }
         return "To compare, add a change such as timeout=2s, without --set. rehearse help what-if lists the words."
-    }
-}
-
-extension [String] {
-    fileprivate var distinct: [String] {
-        var seen: Set<String> = []
-        return filter { seen.insert($0).inserted }
     }
 }

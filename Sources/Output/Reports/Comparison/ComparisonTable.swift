@@ -68,7 +68,7 @@ struct ComparisonTable {
         if labels.count == 1 {
             let hasSharedChanges = clusters[0].alternative?.shared.isEmpty == false
             if hasSharedChanges { return [baseline, "... \(labels[0])"] }
-            let maxHeaderLength = 30
+            let maxHeaderLength = 24
             return [baseline, labels[0].count > maxHeaderLength ? "with the changes" : labels[0]]
         }
         return [baseline] + labels.map(Self.columnName)
@@ -81,28 +81,43 @@ struct ComparisonTable {
 
     /// In the order of `names`.
     func cells(of row: Row) -> [Figure.Cell?] {
-        [row.first.before] + (hasNoChange ? [] : row.figures.map { $0?.after })
+        // False failovers are only simulated for the alternatives that can change them.
+        let unchanged: Figure.Cell? = row.first.id == Figure.falseFailoversID ? row.first.before : nil
+        return [row.first.before] + (hasNoChange ? [] : row.figures.map { $0?.after ?? unchanged })
     }
 
     /// With one alternative, each row starts with a verdict. With several, each cell ends with one.
+    var hasVerdictColumn: Bool { clusters.count == 1 && !hasNoChange }
+
     func table(of rows: [Row]) -> Report.Table {
-        let hasVerdictColumn = clusters.count == 1 && !hasNoChange
         let header =
             (hasVerdictColumn ? [""] : []) + [rows.first?.first.kind == .load ? "" : "event (median downtime)"] + names
         let body = rows.map { row -> [String] in
-            var texts = cells(of: row).map { $0?.text ?? "-" }
             // The header does not explain the events if the rows about load come first.
             let isUnexplained = row.first.kind == .event && rows[0].first.kind == .load
             let words = row.first.words + (isUnexplained ? " (median downtime)" : "")
-            if hasVerdictColumn { return [label(of: row), words] + texts }
-            for case (let index, let standing?) in row.standings.enumerated() where !hasNoChange {
-                // The first cell is today's, and an undecided one says so itself.
-                guard standing != .undecided else { continue }
-                texts[index + 1] += " (\(hasInitials ? String(standing.rawValue.prefix(1)) : standing.rawValue))"
-            }
-            return [words] + texts
+            return (hasVerdictColumn ? [label(of: row)] : []) + [words] + texts(of: row, isBrief: false)
         }
         return Report.Table(header: header, rows: body, left: Set(header.indices))
+    }
+
+    /// The cells of a row, in the order of `names`.
+    func texts(of row: Row, isBrief: Bool) -> [String] {
+        var texts: [String] = cells(of: row).map { (isBrief ? $0?.brief : nil) ?? $0?.text ?? "-" }
+        for case (let index, let standing?) in row.standings.enumerated() where clusters.count > 1 {
+            // The first cell is today's, and an undecided one says so itself.
+            guard standing != .undecided, standing == .worse || !isBrief else { continue }
+            texts[index + 1] +=
+                " (\(hasInitials && !isBrief ? String(standing.rawValue.prefix(1)) : standing.rawValue))"
+        }
+        return texts
+    }
+
+    func styledLabel(of row: Row) -> StyledLine {
+        let styles: [DiffResult.Cluster.Standing?: StyledLine.Style] = [
+            .worse: .bad, .better: .good, .cost: .warning, .undecided: .unknown,
+        ]
+        return StyledLine(label(of: row), styles[row.standings[0]] ?? .plain)
     }
 
     /// Many columns have no room for whole words.

@@ -1,7 +1,7 @@
 import Results
 import Wording
 
-/// The result of `what-if` as a page: the table, and a chart for each figure that changes.
+/// The result of `what-if` as a page: the answer, one chart of all events, and one for each other figure that changes.
 struct WhatIfPage {
     let result: DiffResult
     let room: Report.Room
@@ -16,93 +16,61 @@ struct WhatIfPage {
             version: result.version, roles: result.roles, command: result.command, seed: result.seed,
             replications: result.replications, provenance: result.basis.provenance(command: result.command)
         ).fill(&report)
-        report.sections = room == .file ? fileSections : comparisons.map { figures($0, titled: "All figures") }
-        return report.headed(by: dashboard, in: room)
-    }
-
-    /// Markdown has no dashboard, so it needs the gate and the main figures as sections.
-    private var fileSections: [Report.Section] {
-        var sections: [Report.Section] = []
+        report.sections = comparisons.flatMap(sections)
         if let conditions = result.gate?.conditions, !conditions.isEmpty {
             let lines: [String] = conditions.map {
                 "\($0.verdict.rawValue.uppercased()) \($0.id): \($0.found) (allowed: \($0.allowed))"
             }
-            sections.append(Report.Section("Gate", [.list(lines)]).onDashboard())
+            report.sections.insert(Report.Section("Gate", [.list(lines)]).onDashboard(), at: 0)
         }
-        for notes in comparisons {
-            sections.append(figures(notes, titled: "Main figures").onDashboard())
-            if let others = otherFigures(notes) { sections.append(others) }
-        }
-        return sections
+        if room == .file { report.dashboards = comparisons.map(dashboard) }
+        return report
     }
 
-    private func figures(_ notes: ComparisonNotes, titled title: String) -> Report.Section {
-        let table = notes.table.table(of: room == .wide ? notes.table.allRows : notes.table.mainRows)
-        var blocks: [Report.Block] = notes.changes.isEmpty ? [] : [.list(notes.changes)]
-        if !table.rows.isEmpty { blocks.append(.table(table)) }
-        blocks += remarks(notes).map { .paragraph($0) }
-        return Report.Section("\(title) of \(notes.clusters[0].name)", blocks, isPlain: true)
+    /// Markdown has no dashboard, so it needs the answer as a section.
+    private func sections(_ notes: ComparisonNotes) -> [Report.Section] {
+        let name: String = notes.clusters[0].name
+        let answer: [Report.Block] = Array(WhatIfAnswer(result: result, notes: notes).answer.blocks.dropFirst())
+        let main: Report.Section = Report.Section("Main figures of \(name)", answer, isPlain: true).onDashboard()
+        guard room != .narrow, !notes.table.allRows.isEmpty else { return [main] }
+        let remarks: [String] = notes.explanations + notes.details + notes.findings(isFull: true) + notes.caveats
+        let legend: [Report.Block] = notes.table.legend.map { [.paragraph($0)] } ?? []
+        return [
+            main,
+            Report.Section("All figures of \(name)", [.table(notes.table.table(of: notes.table.allRows))] + legend),
+            Report.Section("All causes and remarks", remarks.map { .paragraph($0) }),
+        ].filter { !$0.isEmpty }
     }
 
-    /// The rows that the dashboard leaves out; nil if it has all.
-    private func otherFigures(_ notes: ComparisonNotes) -> Report.Section? {
-        let shownIDs = notes.table.mainRows.map(\.first.id)
-        let rows = notes.table.allRows.filter { !shownIDs.contains($0.first.id) }
-        guard !rows.isEmpty else { return nil }
-        return Report.Section(
-            "Other figures of \(notes.clusters[0].name)", [.table(notes.table.table(of: rows))], isPlain: true)
-    }
-
-    private func remarks(_ notes: ComparisonNotes) -> [String] {
-        notes.explanations + [notes.table.legend, notes.unchanged, notes.assumed].compactMap(\.self) + notes.details
-            + notes.clusters.flatMap(\.costSentences) + notes.findings(isFull: false) + notes.caveats(with: notes.notes)
-            + [notes.fix, notes.nextCommand.map { "Try: \($0)" }].compactMap(\.self)
-    }
-
-    private var dashboard: Dashboard {
-        let cards = comparisons.flatMap { notes -> [Card] in
-            let rows = notes.table.mainRows
-            let table = rows.isEmpty ? "" : Markup.table(notes.table.table(of: rows))
-            return [Card(notes.clusters[0].name, [table] + remarks(notes).map(Markup.note))]
-                + rows.compactMap { chart(of: $0, in: notes.table) }
+    private func dashboard(_ notes: ComparisonNotes) -> Dashboard {
+        let table: ComparisonTable = notes.table
+        let events: [BarChart.Row] = table.allRows.filter { $0.first.kind == .event }.flatMap {
+            bars(of: $0, in: table)
         }
-        // The key figures replace an answer that is too long for a headline, which then follows them.
-        let groups = result.clusters.byName
-        let figures = groups.count == 1 ? groups[0].keyFigures : nil
-        var verdict = result.answer
-        var explanation = [figures.map { "\($0)." }].compactMap(\.self).filter { !verdict.contains($0) }
-        if result.answer.count > 120 {
-            let harm: String? = groups.count == 1 ? groups[0].firstHarm : nil
-            let firstFigure: String? = figures?.split(separator: "; ").first.map(String.init)
-            verdict =
-                [harm, broadImprovement, figures, firstFigure].compactMap(\.self).first { $0.count <= 150 }
-                ?? "Today's cluster, and what would change"
-            explanation = [result.answer.replacing(" \(verdict).", with: "")]
+        let note: String = "All bars have the same scale. A hatched bar is an event that the cluster does not survive."
+        let others: [Card] = table.mainRows.filter {
+            $0.differs && ![.event, .limit, .resource].contains($0.first.kind)
+        }.map {
+            Card($0.first.words.capitalizedFirst, width: .half, [BarChart(rows: bars(of: $0, in: table)).markup])
         }
-        explanation += comparisons.flatMap(\.changes).map { "\($0)." }
-        return Dashboard(tone: tone, verdict: verdict, explanation: explanation, cards: cards)
+        let cards: [Card] = [Card("Median downtime", [BarChart(rows: events, note: note).markup])] + others
+        return Dashboard(WhatIfAnswer(result: result, notes: notes).answer, tone: tone, cards: cards)
             .gated(by: result.gate?.conditions)
-    }
-
-    /// A headline for one change that improves several events and worsens none. No single figure sums that up.
-    private var broadImprovement: String? {
-        guard result.clusters.count == 1, let cluster = result.clusters.first, let label = cluster.alternative?.label,
-            cluster.changes.count > 1, cluster.changes.allSatisfy({ $0.verdict == .better }), tone != .unknown
-        else { return nil }
-        let hasCost: Bool = tone == .warn || (cluster.figures ?? []).contains { $0.verdict == .worse }
-        return "With \(label), \(cluster.changes.count) events get better" + (hasCost ? ", but at a cost" : "")
     }
 
     /// A comparison is never green: that nothing gets worse does not make a cluster healthy.
     private var tone: Tone {
+        if result.clusters.allSatisfy({ $0.askedEvents.contains { $0.after.isDown == true } }) { return .down }
         if result.conditions.contains(where: { $0.verdict == .failed }) { return .warn }
         return result.conditions.contains { $0.verdict == .undecided } ? .unknown : .neutral
     }
 
-    private func chart(of row: ComparisonTable.Row, in table: ComparisonTable) -> Card? {
-        guard !table.hasNoChange, row.first.kind != .limit, row.first.kind != .resource else { return nil }
+    /// One bar for each column, or one for all if the figure does not change.
+    private func bars(of row: ComparisonTable.Row, in table: ComparisonTable) -> [BarChart.Row] {
         let verdicts = [nil] + row.figures.map { $0?.verdict }
-        let bars = table.cells(of: row).enumerated().compactMap { index, cell -> BarChart.Row? in
+        let cells: [DiffResult.Figure.Cell?] = table.cells(of: row)
+        let differs: Bool = row.differs || Set(cells.map { $0?.isDown }).count > 1
+        return cells.prefix(differs ? cells.count : 1).enumerated().compactMap { index, cell -> BarChart.Row? in
             guard let cell else { return nil }
             let tone: Tone =
                 switch verdicts[index] {
@@ -110,12 +78,13 @@ struct WhatIfPage {
                 case .better?: .ok
                 case nil: .neutral
                 }
-            let hasBar = cell.value != nil || cell.isDown == true
+            let column: String = differs || table.hasNoChange ? table.names[index] : "no change"
+            let isEvent: Bool = row.first.kind == .event
             return BarChart.Row(
-                label: table.names[index], value: cell.text, tone: cell.isDown == true ? .down : tone,
-                marks: hasBar ? [.bar(cell.value)] : [])
+                label: isEvent ? row.first.words : column, value: cell.brief ?? cell.text,
+                tone: cell.isDown == true ? .down : tone,
+                marks: cell.isDown == true ? [.bar(nil)] : cell.value.map { [.bar($0)] } ?? [],
+                detail: isEvent ? column : "")
         }
-        let title = row.first.kind == .event ? "\(row.first.words): median downtime" : row.first.words.capitalizedFirst
-        return Card(title, width: .half, [BarChart(rows: bars).markup])
     }
 }

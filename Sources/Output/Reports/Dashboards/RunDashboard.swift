@@ -29,21 +29,16 @@ struct RunDashboard {
     }
 
     var dashboard: Dashboard {
+        let cards: [Card?] = [RunLanes(result)?.card, distribution]
         var dashboard = Dashboard(
-            tone: tone, verdict: verdict + reservation, explanation: explanation, tiles: tiles,
-            cards: [RunLanes(result)?.card, distribution, Card(bestFix: result.advice)].compactMap(\.self)
-        ).depending(on: result.header.roles)
-        // Without a failover, writes wait until a restarted master has loaded its data.
-        let mayWaitForLoading: Bool =
-            status != .down && result.network == nil && downtime.p99 != 0 && result.probabilities.promoted.value != 1
-        if mayWaitForLoading, RunCosts(result: result).emptyDataset != nil {
-            dashboard.explanation.append("The times are for an empty dataset (--set demand.keys=2M).")
+            RunAnswer(result: result).answer, tone: status == .unknown ? max(tone, .unknown) : tone, tiles: tiles,
+            cards: cards.compactMap(\.self))
+        dashboard.lead = limits.max { $0.tone < $1.tone }.map { limit in
+            "Write downtime is \(time(limit.outcome.value)) (\(limit.statistic)), \(limit.comparison)."
         }
-        if status == .unknown, dashboard.tone < .unknown {
-            dashboard.tone = .unknown
-            dashboard.explanation.append("The input lacks facts that could change this. The overview names them.")
-        }
-        return dashboard
+        let commands: [String] = result.advice.change?.apply ?? []
+        dashboard.details = [Card("How to apply the fix", commands.isEmpty ? [] : [Markup.code(commands)])]
+        return dashboard.depending(on: result.header.roles)
     }
 
     /// The result's status, raised by missed limits and by the damage that the banner lists.
@@ -55,52 +50,9 @@ struct RunDashboard {
         return status == .warn || hasRemark || exceedsDefault ? max(expectationsTone, .warn) : expectationsTone
     }
 
-    private var verdict: String {
-        if unrecoveredFraction > 0 {
-            return "In \(Phrase.percent(unrecoveredFraction)) of runs, the cluster does not recover within \(horizon)"
-        }
-        if keyLossFraction > 0 { return "In \(Phrase.percent(keyLossFraction)) of runs, a shard loses keys" }
-        if status == .down, let harm = result.harm {
-            return result.diagnosis == nil ? harm.capitalizedFirst : "The cluster does not survive this event"
-        }
-        if let missed = expectations.first(where: { $0.verdict == .missed && DowntimeLimit($0) == nil }) {
-            return "The expectation \(missed.expectation) is missed"
-        }
-        if let limit = limits.max(by: { $0.tone < $1.tone }) {
-            return "Write downtime is \(time(limit.outcome.value)) (\(limit.statistic)), \(limit.comparison)"
-        }
-        if let network = result.network { return network.summary }
-        if downtime.unended == 0, downtime.mean == 0 { return "There is no write downtime" }
-        if let defaultLimit {
-            return "Write downtime is \(time(downtime.p99)) (\(tail)), \(exceedsDefault ? "above" : "within") the "
-                + "default limit of \(Amounts.setting(defaultLimit))"
-        }
-        return "Writes stop for \(time(downtime.p50)) in the median run, and for \(time(downtime.p99)) \(atTail)"
-    }
-
-    /// The end of a verdict that would sound like good news on an orange banner.
-    private var reservation: String {
-        let missesLimit = exceedsDefault || expectations.contains { $0.verdict != .met }
-        guard status != .down, unrecoveredFraction == 0, keyLossFraction == 0, !missesLimit, tone == .warn else {
-            return ""
-        }
-        if contradictsIncident { return ", but the observed incident differs" }
-        if result.drift != nil, result.remains == nil { return ", but the cluster is less safe afterwards" }
-        return isDamaged || result.remains != nil
-            ? ", but problems can remain afterwards" : ", but there are other risks"
-    }
-
     private var isDamaged: Bool {
         let outcomes = result.probabilities
         return [outcomes.withoutReplica, outcomes.withoutPod, outcomes.undrained].contains { $0.count > 0 }
-    }
-
-    private var explanation: [String] {
-        let page = RunPage(result: result, room: .file)
-        let incident = contradictsIncident ? "The observed incident does not fit this forecast." : nil
-        let problems = page.causes + [page.fixText, page.driftText, incident].compactMap(\.self)
-        let sentences = [expectations.summary].compactMap(\.self) + problems + (result.network?.notes ?? [])
-        return sentences.isEmpty ? [result.question] : sentences
     }
 
     private func time(_ value: Double?) -> String { value.map(Amounts.duration) ?? "over \(horizon)" }

@@ -6,7 +6,7 @@ extension ClusterOverview {
     /// The recovery time of each client library, and the fix for each slow one.
     var applicationNotes: [String] {
         guard !applications.isEmpty else { return [] }
-        let restart = restartChanges(all: true).joined(separator: ", ")
+        let restart = restartChanges.joined(separator: ", ")
         let sentences: [String?] = [
             connectionNote,
             restart.isEmpty ? nil : "The longest wait in a rolling restart: \(restart).",
@@ -15,34 +15,15 @@ extension ClusterOverview {
         return sentences.compactMap(\.self) + applications.compactMap { $0.cure?.sentence(for: $0.client) }
     }
 
-    /// The screen's line labelled APP. It names as many slow libraries as fit into `room` characters. Nil if no
-    /// library is slow, and the library of every connection is known.
-    func applicationLine(room: Int) -> String? {
-        let slowInRestart = restartChanges(all: false)
-        let slowAfterHang = applications.filter { $0.cure != nil }.sorted {
-            ($0.back.p50 ?? .infinity) > ($1.back.p50 ?? .infinity)
+    /// The libraries that fare worst. Nil if none is slow, and the library of every connection is known.
+    var applicationLine: String? {
+        let afterHang: [ClientWaitText.Wait] = applications.filter { $0.cure != nil }.map {
+            ($0.client, $0.back.p50.map { $0 / 1000 })
         }
-        func line(naming limit: Int) -> String {
-            func list(_ items: [String], limit: Int) -> String {
-                let rest = items.count > limit ? " and \(items.count - limit) more" : ""
-                return items.prefix(limit).joined(separator: ", ") + rest
-            }
-            var sentences: [String] = []
-            if !slowInRestart.isEmpty {
-                sentences.append("Rolling restart: \(list(slowInRestart, limit: limit)).")
-            }
-            if !slowAfterHang.isEmpty {
-                let times = slowAfterHang.map { Self.times(of: [$0]) }
-                sentences.append("Hung master: \(list(times, limit: max(1, limit - 1))).")
-            }
-            return (sentences + ["Cures: rehearse clients"]).joined(separator: " ")
-        }
+        let worst: String? = ClientWaitText.worst((restartWaits?.pairs ?? []) + afterHang, downtime: 0)
         let isIncomplete = connections.map { $0.unidentified > 0 || !$0.withoutModel.isEmpty } ?? false
-        guard !slowInRestart.isEmpty || !slowAfterHang.isEmpty else { return isIncomplete ? connectionNote : nil }
-        // Try the longest version first. The list for a hung master names one library fewer than the limit.
-        let lines = (1...max(slowInRestart.count, slowAfterHang.count + 1)).reversed().map(line(naming:))
-        let slow = lines.first { $0.count <= room } ?? line(naming: 1)
-        return [connectionNote, slow].compactMap(\.self).joined(separator: " ")
+        guard let worst else { return isIncomplete ? connectionNote : nil }
+        return [connectionNote, "Today, \(worst): see rehearse clients."].compactMap(\.self).joined(separator: " ")
     }
 
     static func times(of applications: [Application]) -> String {
@@ -53,10 +34,9 @@ extension ClusterOverview {
     }
 
     /// Each library's longest wait in a rolling restart, today and after the plan: "lettuce 70 s (plan: 2 s)".
-    /// One library that the plan fixes is moved to the front. Without `all`, only slow libraries are listed.
-    private func restartChanges(all: Bool) -> [String] {
-        let today = restartWaits?.pairs ?? []
-        let shown = all ? today : ClientWaitText.slow(today, downtime: 0)
+    /// One library that the plan fixes is moved to the front.
+    private var restartChanges: [String] {
+        let shown = restartWaits?.pairs ?? []
         func afterPlan(_ client: String) -> ClientWait? { restartWaitsAfterPlan?.first { $0.client == client } }
         func isCured(_ client: String) -> Bool { (afterPlan(client)?.seconds ?? .infinity) <= ClientWaitText.tolerable }
         let cured = shown.filter { isCured($0.client) }.prefix(1)

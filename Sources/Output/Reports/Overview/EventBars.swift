@@ -18,8 +18,8 @@ struct EventBars {
 
     var markup: String {
         let note =
-            "Each bar is the median write downtime. The vertical mark is the default limit: 1 s for "
-            + "maintenance, and 3 node timeouts for a failure."
+            "Each bar is the median write downtime, or hatched if the event is not survived. The vertical mark is "
+            + "the default limit: 1 s for maintenance, and 3 node timeouts for a failure."
         var needingAttention: [String] = []
         var passed: [String] = []
         for (index, event) in cluster.eventsByStatus.enumerated() {
@@ -65,7 +65,9 @@ struct EventBars {
     private func bars(_ event: Event) -> [String] {
         let limitFraction = event.limit < scale ? event.limit / scale : nil
         let barFraction = event.ends == .alone ? event.downtime.p50.map { $0 / scale } : nil
-        let barToday = bar(barFraction, event.status, label: "now", value: event.downtimeText, limit: limitFraction)
+        let barToday = bar(
+            barFraction, event.status, label: "now",
+            value: event.status == .down ? event.outcomeText : event.downtimeText, limit: limitFraction)
         guard let fix = event.fix, let downtimeAfterFix = fix.downtime.p50 else { return [barToday] }
         let status: ClusterOverview.Status = cluster.statusAfterPlan(of: event)
         let value = "\(Event.time(downtimeAfterFix)) (fix \(fix.step))"
@@ -84,7 +86,7 @@ struct EventBars {
     private func bar(
         _ fraction: Double?, _ status: ClusterOverview.Status, label: String, value: String, limit: Double?
     ) -> String {
-        let track = BarChart.track([.bar(fraction)] + (limit.map { [.rule($0)] } ?? []))
+        let track = BarChart.track([.bar(status == .down ? nil : fraction)] + (limit.map { [.rule($0)] } ?? []))
         return Markup.element(
             "div", class: "bar \(status.rawValue)", [Markup.text("span", label), track, Markup.text("b", value)])
     }

@@ -13,26 +13,13 @@ struct OverviewDashboard {
             Card("Events", [events.markup]), Card("Problems in the input", problems),
         ]
         let clients = Card("Clients", cluster.applicationNotes.map { Markup.text("p", $0) })
+        let objective: Tone = cluster.slo.map { Tone($0.status) } ?? .ok
         var dashboard = Dashboard(
-            tone: Tone(cluster.status), verdict: cluster.headline.capitalizedFirst, tiles: tiles,
-            cards: cards + PlanCards(cluster: cluster, result: result).cards + [Card("Capacity", capacity)],
-            subject: "\(cluster.name): \(cluster.sizeNote)", notice: unknowns,
-            details: [clients, Card("Method", method)]
-        ).gated(by: result.gate?.conditions.filter { $0.cluster == cluster.name })
-        if let slo = cluster.slo, slo.verdict != .passed {
-            dashboard.tone = max(dashboard.tone, Tone(slo.status))
-            dashboard.explanation.append("The SLO of \(slo.summary).")
-        }
-        return dashboard
-    }
-
-    private var unknowns: [Report.Block] {
-        let gaps = (cluster.missing ?? []).flatMap { gap -> [Report.Block] in
-            guard let command = gap.command else { return [.paragraph("Unknown: \(gap.text).")] }
-            return [.paragraph("Unknown: \(gap.text). To find out:"), .code([command])]
-        }
-        let roles = [cluster.roles.notice, cluster.roles.survivedOnlyIf?.value].compactMap(\.self)
-        return roles.map(Report.Block.paragraph) + gaps
+            result.answer(for: cluster), tone: max(Tone(cluster.status), objective), tiles: tiles,
+            cards: cards + PlanCards(cluster: cluster, result: result).cards + [Card("Capacity", capacity)])
+        dashboard.details = [clients, Card("Method", method)]
+        if let slo = cluster.slo, slo.verdict != .passed { dashboard.lead = "The SLO of \(slo.summary)." }
+        return dashboard.gated(by: result.gate?.conditions.filter { $0.cluster == cluster.name })
     }
 
     private var tiles: [Tile] {
@@ -63,7 +50,8 @@ struct OverviewDashboard {
     }
 
     private var method: [String] {
-        var parts = [Markup.text("p", cluster.methodNote)]
+        let sentences: [String?] = [cluster.methodNote, cluster.roles.notice, cluster.roles.survivedOnlyIf?.value]
+        var parts: [String] = sentences.compactMap(\.self).map { Markup.text("p", $0) }
         guard let note = cluster.assumptionNote else { return parts }
         parts.append(Markup.text("p", note.text))
         if let command = note.command {

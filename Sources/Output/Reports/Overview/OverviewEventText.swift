@@ -22,6 +22,19 @@ extension ClusterOverview.Event {
 
     var downtimeText: String { downtimeColumns.p50 }
 
+    /// The median downtime, and the worst thing that it hides.
+    var outcomeText: String {
+        let keys: String = (withoutKeys?.value ?? 0) > 0 ? ", keys lost" : ""
+        guard ends == .alone else { return downtimeText + keys }
+        if downtime.unended > 0 {
+            return "until you act in \(Phrase.use(Double(downtime.unended) / Double(downtime.count))) of runs\(keys)"
+        }
+        guard status != .down else { return downtimeText + (keys.isEmpty ? ", but may not recover" : keys) }
+        let median: Double = downtime.p50 ?? 0
+        let tailMatters: Bool = limitClause != nil && (median <= limit || (downtime.p99 ?? 0) > 2 * median)
+        return downtimeText + (tailMatters ? ", up to \(tailText)" : "") + keys
+    }
+
     var limitText: String { Self.time(limit) }
 
     /// The p99 of the downtime; empty if the downtime does not end by itself.

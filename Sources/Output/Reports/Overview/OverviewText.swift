@@ -12,19 +12,26 @@ package struct OverviewText {
     }
 
     package var lines: [StyledLine] {
-        guard result.clusters.count == 1 else { return clusterList + learned + gate }
-        return OverviewScreen(result.clusters[0], width: width, patch: result.patch).lines + learned + gate
+        guard result.clusters.count == 1 else { return clusterList + context + gate }
+        return AnswerScreen(result.answer(for: result.clusters[0]), width: width).lines + gate
     }
 
-    /// The rest of `lines`, if `OverviewScreen.eventLines` of the only cluster have been printed already.
+    /// The headline and the events of the only cluster, which can be printed before the plan is ready.
+    package static func eventLines(of cluster: ClusterOverview, settings: [String], width: Int) -> [StyledLine] {
+        let context: [String] = [SettingsLine.text(of: settings)].compactMap(\.self)
+        return AnswerScreen(OverviewAnswer(cluster: cluster, context: context).answer, width: width).opening
+    }
+
+    /// The rest of `lines`, if `eventLines` have been printed already.
     package var linesAfterEvents: [StyledLine] {
-        result.clusters.flatMap { OverviewScreen($0, width: width, patch: result.patch).laterLines } + learned + gate
+        result.clusters.flatMap { AnswerScreen(result.answer(for: $0), width: width).parts } + gate
     }
 
-    private var learned: [StyledLine] {
-        Envelope.learned(in: result.basis.assumptions).flatMap { Phrase.wrapped($0, width: width) }.map {
-            StyledLine($0)
-        }
+    private var context: [StyledLine] {
+        ([SettingsLine.text(command: result.command)].compactMap(\.self)
+            + Envelope.learned(in: result.basis.assumptions)).flatMap { Phrase.wrapped($0, width: width) }.map {
+                StyledLine($0)
+            }
     }
 
     private var clusterList: [StyledLine] {

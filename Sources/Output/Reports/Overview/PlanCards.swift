@@ -35,7 +35,7 @@ struct PlanCards {
             guard let gateCommand = cluster.keepGreen else { return [] }
             return [Markup.text("p", "To catch regressions, run this in CI:"), Markup.code([gateCommand])]
         }
-        guard result.patch == nil else { return [Markup.note(OverviewScreen.whereFilesAre(result.patch))] }
+        guard result.patch == nil else { return [Markup.note(OverviewAnswer.whereFilesAre(result.patch))] }
         return [Markup.note("To write the plan as files:"), Markup.code(["\(result.command) --patch fix"])]
     }
 

@@ -3,10 +3,12 @@ import Wording
 
 /// The sentences about a plan, shared by the screen and the pages.
 extension PlanSummary {
+    /// The goal as a clause.
+    var aim: String { goal.isEmpty ? "no event is DOWN or WARN" : "the goal is met (\(goal.joined(separator: ", ")))" }
+
     /// The result of the whole plan, and the year before and after.
     func outcome(yearBefore: YearSummary?, hasSteps: Bool) -> String? {
         guard hasSteps else { return nil }
-        let aim = goal.isEmpty ? "no event is DOWN or WARN" : "the goal is met (\(goal.joined(separator: ", ")))"
         let verb = left.count == 1 ? "is" : "are"
         let result = meetsGoal ? aim : "\(Phrase.count(left.count, "risk")) \(verb) left"
         guard let before = yearBefore, let year else { return "After this plan, \(result)." }
@@ -55,26 +57,6 @@ extension ClusterOverview {
         // Skip the cautions that a step's own condition already states.
         let cautions = (plan.cautions ?? []).filter { text in !fixes.contains { $0.condition?.contains(text) == true } }
         return [plan.outcome(yearBefore: year, hasSteps: !fixes.isEmpty)].compactMap(\.self) + cautions + plan.remarks
-    }
-
-    /// A step with its saving, or else with an event that it helps with if the line has room for that.
-    func line(for fix: Fix, width: Int) -> String {
-        let effect: String? = effect(of: fix)
-        let effectFits = fix.heading.count + ". ".count + (effect?.count ?? 0) <= width
-        let parts = [
-            "\(fix.heading).", fix.saving ?? (effectFits ? effect : nil), fix.price.map { "Trade-off: \($0)." },
-        ]
-        return parts.compactMap(\.self).joined(separator: " ")
-    }
-
-    /// "Cures ID." for the first event that the fix helps with and that is OK after the plan, or else "Improves ID."
-    /// Nil if the fix helps with no event.
-    private func effect(of fix: Fix) -> String? {
-        let helped: [Event] = events.filter { $0.fix?.step == fix.id }
-        let cured: Event? = helped.first { event in
-            statusAfterPlan(of: event) == .ok && plan?.left.contains { $0.id == event.id } != true
-        }
-        return cured.map { "Cures \($0.id)." } ?? helped.first.map { "Improves \($0.id)." }
     }
 
     func statusAfterPlan(of event: Event) -> Status {

@@ -17,6 +17,8 @@ struct Dashboard: Sendable, Equatable {
     var notice: [Report.Block]?
     /// Details that are folded below the cards.
     var details: [Card] = []
+    /// Its figures and parts follow the verdict.
+    var answer: ShortAnswer?
 
     /// Adds the conditions of `--fail-on`. A gate can make the tone worse, but never better.
     func gated(by conditions: [OverviewResult.Condition]?) -> Dashboard {
@@ -44,7 +46,8 @@ struct Dashboard: Sendable, Equatable {
         guard tone == .ok, roles?.notice != nil else { return self }
         var dashboard = self
         dashboard.tone = .unknown
-        dashboard.verdict = "\(verdict), if the roles are as assumed"
+        // An answer has that condition among its parts.
+        if answer == nil { dashboard.verdict = "\(verdict), if the roles are as assumed" }
         return dashboard
     }
 }

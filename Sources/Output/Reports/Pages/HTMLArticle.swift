@@ -38,7 +38,7 @@ struct HTMLArticle {
         return "<article id=\"report-\(number)\">\n\(parts.filter { !$0.isEmpty }.joined(separator: "\n"))\n</article>"
     }
 
-    /// The verdict, the notice and the tiles.
+    /// The verdict, the notice, the tiles and the answer.
     static func top(of dashboard: Dashboard, notice: [String] = []) -> String {
         let explanation = dashboard.explanation.joined(separator: " ")
         let verdict = [
@@ -49,7 +49,7 @@ struct HTMLArticle {
         ]
         return Markup.element("header", class: "verdict \(dashboard.tone.rawValue)", verdict)
             + Markup.group("div", class: "notice unknown", notice)
-            + Markup.group("ul", class: "tiles", dashboard.tiles.map(\.markup))
+            + Markup.group("ul", class: "tiles", dashboard.tiles.map(\.markup)) + (dashboard.answer?.markup ?? "")
     }
 
     /// Cards that fill more than a screen get a line of links.

@@ -30,7 +30,7 @@ struct PageScript {
 }
 
 extension PageScript {
-    /// Adds a Copy button to each block of commands, and unfolds the details for printing.
+    /// Adds a Copy button to each block of commands.
     static let copyButtons = PageScript(
         #"""
         document.querySelectorAll('.commands > code').forEach(code => {
@@ -42,9 +42,6 @@ extension PageScript {
             button.textContent = copied ? 'Copied' : 'Selected';
           });
           code.before(button);
-        });
-        addEventListener('beforeprint', () => {
-          document.querySelectorAll('details:not(.replay)').forEach(details => { details.open = true; });
         });
         """#)
 }

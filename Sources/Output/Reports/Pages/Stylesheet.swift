@@ -128,8 +128,19 @@ enum Stylesheet {
         border:1px solid var(--muted);background:var(--background);color:var(--text);cursor:pointer;user-select:none}
         @media screen and (max-width:40rem){.event{display:block}.card,.verdict{padding:.9rem}\
         .verdict p{font-size:.88rem}}
-        @media print{.replay,.copy{display:none}.card,.events>li,.fixes>li,.tiles{break-inside:avoid}\
-        ::details-content{content-visibility:visible}h2{break-after:avoid}main{padding:0}}
+        .answer{display:flex;flex-wrap:wrap;gap:0 2rem;background:var(--panel);border-radius:14px;\
+        padding:.4rem 1.2rem;margin:.75rem 0}
+        .answer>*{flex:1 1 26rem;min-width:0}.answer table{width:100%}
+        .answer tr:has(+.muted) td{border:0;padding-bottom:0}.answer .muted td{padding-top:0}
+        .answer dl{display:grid;grid-template-columns:auto minmax(0,1fr);gap:.35rem .6rem;align-content:start;\
+        margin:.9rem 0;font-size:.92rem}
+        .answer dt{font-weight:700;color:var(--text)}.answer dd p{margin:0}
+        .answer pre{background:var(--background);margin:0 0 .2rem;padding:.4rem .7rem}
+        @media screen and (max-width:40rem){.answer{padding:.2rem .9rem}.answer dl{grid-template-columns:minmax(0,1fr)}}
+        @media print{html{font-size:12px}body{font-size:1rem}main{padding:0}\
+        .replay,.copy,nav,details.fold:not([open],.result),.events details:not([open]){display:none}\
+        .half,.third,.two-thirds,.events>li,.fixes>li,.tiles,.bars li,tr{break-inside:avoid}h2{break-after:avoid}\
+        .table{overflow:visible}td.n{white-space:normal}td,th{overflow-wrap:break-word}}
         """
 
     /// Bars have their labels beside them if there is room, and above them otherwise. A segment's text that does

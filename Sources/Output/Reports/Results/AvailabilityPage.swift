@@ -97,7 +97,7 @@ struct AvailabilityPage {
                 .paragraph(
                     "After this plan, losing a \(workerNoun) is fatal for \(YearFormat.percent(after.workerExposure)) "
                         + "of the year\(zone), and the downtime is \(YearFormat.time(minutes: after.downtimeMinutes))."
-                        + "\(largestCauseAfterPlan)\(slo) \(OverviewScreen.whereFilesAre(result.patch))"))
+                        + "\(largestCauseAfterPlan)\(slo) \(OverviewAnswer.whereFilesAre(result.patch))"))
         }
         blocks += ((result.plan?.remarks ?? []) + [safeLayout].compactMap(\.self)).map(Report.Block.paragraph)
         return Report.Section("Plan", blocks)

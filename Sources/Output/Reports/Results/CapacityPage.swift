@@ -71,7 +71,7 @@ struct CapacityPage {
     }
 
     private var patchHint: [String] {
-        result.sizes != nil && result.advice.bestChange != nil ? [OverviewScreen.whereFilesAre(result.patch)] : []
+        result.sizes != nil && result.advice.bestChange != nil ? [OverviewAnswer.whereFilesAre(result.patch)] : []
     }
 
     private func bytes(_ value: Double?, unknown: String = "-") -> String {

@@ -117,7 +117,7 @@ struct IncidentPage {
         let forecast: String = logs.forecast.map { "\(BriefTime($0).text) of downtime" } ?? "no recovery"
         sentences.append("For \(event), the model forecasts \(forecast).")
         return [
-            (sentences + [logs.fix?.text].compactMap(\.self)).joined(separator: " ")
+            (sentences + [logs.fix?.paragraph].compactMap(\.self)).joined(separator: " ")
                 + command.map(PipedModel.explanation).joined()
         ]
     }

@@ -14,14 +14,17 @@ struct RequestsSection {
             [.paragraph(losses + "."), .table(table)] + pictures.compact + [.paragraph(method)])
     }
 
-    /// For a terminal screen.
-    var summary: [String] {
-        let worst = [(requests.resync, "during the resync"), (requests.degraded, "while servers are away")]
-            .compactMap { survivors, time in survivors.map { (survivors: $0, time: time) } }
-            .max { $0.survivors.latency < $1.survivors.latency }
-        guard let (survivors, time) = worst else { return ["Requests: \(losses)"] }
-        let latency = survivors.threadLoad < 1 ? "\(requests.quantile) \(latency(of: survivors))" : "overloaded"
-        return ["Requests: \(losses)", "Survivors \(time): \(Phrase.use(survivors.threadLoad)) load, \(latency)"]
+    /// Nil if every request succeeds.
+    var briefLosses: String? { requests.failed + requests.timedOut + requests.lastingPerSecond > 0 ? losses : nil }
+
+    /// The load and the latency of the survivors; nil if they meet the latency target.
+    var strain: String? {
+        let strained = [requests.resync, requests.degraded].compactMap(\.self).filter {
+            $0.threadLoad >= 1 || $0.latency > requests.target
+        }
+        return strained.max { $0.threadLoad < $1.threadLoad }.map {
+            "\(Phrase.use($0.threadLoad)) load, \(requests.quantile) \(latency(of: $0))"
+        }
     }
 
     private var losses: String {

@@ -24,8 +24,8 @@ struct RunCosts {
         result.provenance.assumptions.first { $0.subject == subject }?.value
     }
 
-    var dataLoss: String {
-        if let lost = figures[.shardsEmptied]?.mean, lost > 0 { return keysLost(lost) }
+    private var dataLoss: String {
+        if let lostKeys { return "Keys lost: \(lostKeys)" }
         let writeLoad = assumedValue("environment.load").flatMap(Double.init) ?? 0
         guard writeLoad > 0 || occurs(.writesLost) else {
             return "Data loss: not counted, because no write load is set (\(loadHint))"
@@ -34,12 +34,16 @@ struct RunCosts {
             + "\(amount(figures[.writesLost]?.p99)) \(atTail)"
     }
 
-    /// - Parameter lost: the mean number of shards that lose all their keys.
-    private func keysLost(_ lost: Double) -> String {
-        guard let keys = result.keys, keys.shards > 0 else {
-            return "Keys lost: all of \(amount(lost)) shards on average"
-        }
-        return "Keys lost: \(amount(keys.count * lost / Double(keys.shards))) of \(amount(keys.count)) on average"
+    /// Nil if no shard loses all its keys.
+    var lostKeys: String? {
+        guard let shards = figures[.shardsEmptied]?.mean, shards > 0 else { return nil }
+        guard let keys = result.keys, keys.shards > 0 else { return "all of \(amount(shards)) shards on average" }
+        return "\(amount(keys.count * shards / Double(keys.shards))) of \(amount(keys.count)) on average"
+    }
+
+    var lostWrites: String? {
+        guard occurs(.writesLost) else { return nil }
+        return "\(amount(figures[.writesLost]?.mean)) on average, \(amount(figures[.writesLost]?.p99)) \(atTail)"
     }
 
     /// The option that sets the write load, with one master's writes per second if the workload is known.
@@ -57,20 +61,20 @@ struct RunCosts {
             + "(--set environment.process.loading=20s, or demand.yaml)"
     }
 
-    var minReplicas: String? {
+    private var minReplicas: String? {
         guard let wanted = result.minReplicas, result.outage.anySlot.p99 != 0 else { return nil }
         let lacking = wanted == 1 ? "without a replica" : "with fewer than \(wanted) replicas"
         return "A master \(lacking) in sync refuses writes too: --set min-replicas-to-write=0 shows what that costs"
     }
 
-    var stalls: String? {
+    private var stalls: String? {
         guard occurs(.stalledServers) else { return nil }
         let longest = figures[.longestStall]
         return "Servers frozen by storage: \(amount(figures[.stalledServers]?.mean)) on average, the longest for "
             + "\(duration(longest?.p50)) (p50), \(duration(longest?.p90)) (p90)"
     }
 
-    var reads: String? {
+    private var reads: String? {
         guard let outage = figures[.readOutage]?.p50, outage > 0 else { return nil }
         let replicas =
             occurs(.readOutageWithReplicas)
@@ -85,7 +89,7 @@ struct RunCosts {
         return "Elections: \(amount(figures[.elections]?.mean)) on average, \(amount(most)) \(atTail)"
     }
 
-    var falseFailovers: String? {
+    private var falseFailovers: String? {
         guard occurs(.falseFailovers) else { return nil }
         return "Healthy servers marked as failed: \(amount(figures[.falseFailovers]?.mean)) on average"
     }

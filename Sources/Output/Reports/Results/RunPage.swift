@@ -4,8 +4,8 @@ import Wording
 
 /// Builds the report of `run` (`rehearse.run/v1`), which simulates one scenario many times.
 ///
-/// `fullReport` is for `-o wide` and for files. For a narrow terminal, `RunScreen` picks from the members that are not
-/// private. Times in the result are in ms, and a nil quantile of the downtime means that it did not end.
+/// `fullReport` is for `-o wide` and for files. A terminal gets the `RunAnswer` by default.
+/// Times in the result are in ms, and a nil quantile of the downtime means that it did not end.
 struct RunPage {
     let result: RunResult
     let room: Report.Room
@@ -16,7 +16,7 @@ struct RunPage {
     private var runCount: Int { result.replications }
     private var probabilities: RunResult.Probabilities { result.probabilities }
 
-    var envelope: Envelope {
+    private var envelope: Envelope {
         Envelope(
             result.header, result.provenance, seed: result.seed, replications: runCount, engine: result.engine,
             settings: result.set, advice: result.advice)
@@ -24,10 +24,19 @@ struct RunPage {
 
     static let noDowntime = "No write downtime: every slot always has a master that accepts writes."
 
-    var report: Report { room == .narrow ? RunScreen(page: self).report : fullReport }
+    var report: Report { room == .narrow ? screen : fullReport }
+
+    /// The answer, and the sections that the user has asked for.
+    private var screen: Report {
+        var report: Report = frame
+        let verdicts = VerdictTable.sections((result.expectations ?? []).map(VerdictTable.cells))
+        report.shortAnswer = RunAnswer(result: result).answer
+        report.sections = (verdicts.sections + [observed, sensitivity].compactMap(\.self)).filter { !$0.isEmpty }
+        return report
+    }
 
     /// The report without its sections.
-    var frame: Report {
+    private var frame: Report {
         var report = Report(title: "\(result.model): \(result.scenario)", question: result.question, answer: answer)
         envelope.fill(&report)
         report.notice += (result.caveats ?? []).map { .line($0) }
@@ -47,7 +56,7 @@ struct RunPage {
         let action = intervention.section("Manual recovery").prominent()
         let details: [Report.Section?] = [
             shards, obstacles, result.end.map { EndSection(end: $0).section }, RunCosts(result: result).section,
-            stages(Milestone.allCases), observed, Report.Section("Server placement", [figures.placement].compact),
+            stages, observed, Report.Section("Server placement", [figures.placement].compact),
             sensitivity,
         ]
         let requests = result.requests.map { [RequestsSection(requests: $0).section.prominent()] } ?? []
@@ -55,7 +64,7 @@ struct RunPage {
             verdicts.sections + requests + [ends, action, work] + outages(figures) + details.compactMap(\.self)
         report.sections = sections.filter { !$0.isEmpty }
         if room == .wide, let change = result.advice.change {
-            report.change = [.paragraph(BestChangeText(change).sentence), .code(change.apply)]
+            report.change = [.paragraph(result.fix == nil ? BestChangeText(change).sentence : ""), .code(change.apply)]
         }
         report.closing = closing.map { .line($0) }
         if room == .file {
@@ -69,17 +78,17 @@ struct RunPage {
         InterventionSection(action: result.intervention, isDuringNetworkFault: result.network != nil)
     }
 
-    var shards: Report.Section? {
+    private var shards: Report.Section? {
         result.shards.map { ShardsSection(shards: $0, figures: result.figures, room: room).section }
     }
 
-    var observed: Report.Section? {
+    private var observed: Report.Section? {
         result.observed.map { ObservedSection(observed: $0, isChanged: !result.set.isEmpty, room: room).section }
     }
 
     // MARK: The opening
 
-    var heading: Report.Section {
+    private var heading: Report.Section {
         let title = "\(result.model), \(result.scenario)"
         let settings =
             result.parameters.entries.map { "scenario.\($0.key)=\($0.value)" }
@@ -94,7 +103,7 @@ struct RunPage {
     }
 
     /// The effect of a network that is half broken, which says more than the downtime.
-    var network: [Report.Section] {
+    private var network: [Report.Section] {
         guard let network = result.network else { return [] }
         return [Report.Section("", [.answer(network.summary)] + network.notes.map { .line($0) })]
     }
@@ -104,7 +113,7 @@ struct RunPage {
         (causes + [driftText].compactMap(\.self)).map { Report.Section("", [.answer($0)]) }
     }
 
-    var driftText: String? { result.drift.map { "The cluster is less safe than before: \($0.words)." } }
+    private var driftText: String? { result.drift.map { "The event can make the next loss fatal: \($0.words)." } }
 
     /// The diagnosis, and the state at the end of the runs. Results of earlier releases have only the latter.
     var causes: [String] {
@@ -129,9 +138,8 @@ struct RunPage {
     }
 
     /// The best fix and its effect, or a sentence that says that there is none.
-    var fixText: String? {
-        if let change = result.advice.change { return BestChangeText(change).summary }
-        return result.fix.map { fix in fix.text + (fix.command.map { " Try: \($0)" } ?? "") }
+    private var fixText: String? {
+        result.fix.map { fix in fix.paragraph + (fix.command.map { " Try: \($0)" } ?? "") }
     }
 
     // MARK: The answer
@@ -164,7 +172,7 @@ struct RunPage {
             let interval = share.interval.map { " (95 %: \(Amounts.percents($0)))" } ?? ""
             statements.append("\(text) \(Phrase.percent(value)) of runs\(interval).")
         }
-        if result.advice.change == nil, let fixText { statements.append(fixText) }
+        statements += result.advice.change == nil ? [fixText].compactMap(\.self) : result.fix?.drawbacks ?? []
         return statements + result.related.map { "\($0.question) Run \($0.command)" }
     }
 
@@ -196,7 +204,7 @@ struct RunPage {
     }
 
     /// The probability of each outcome, such as a promotion or a recovery.
-    var ends: Report.Section {
+    private var ends: Report.Section {
         let residualRisks = occurring([
             (ResidualRiskText.withoutKeys.capitalizedFirst, probabilities.withoutKeys),
             ("  but then \(ResidualRiskText.withoutReplica)", probabilities.withoutReplica),
@@ -225,7 +233,7 @@ struct RunPage {
     private var work: Report.Section { plainSection("Duration", workText.map { [.line($0)] } ?? []) }
 
     /// The duration of a rolling restart or a drain; nil for other scenarios.
-    var workText: String? {
+    private var workText: String? {
         guard let work = result.work else { return nil }
         let name = work.name.capitalizedFirst
         let duration = work.takes
@@ -295,13 +303,10 @@ struct RunPage {
     // MARK: Stages
 
     /// The table of those milestones that some run reaches.
-    func stages(_ milestones: [Milestone]) -> Report.Section {
+    private var stages: Report.Section {
         let isWide = room == .wide
         let statistics: [SummaryStatistic] = isWide ? SummaryStatistic.allCases : [.p50, .p90, .p99]
-        let reached = result.milestones.entries.filter { name, stage in
-            // A milestone whose name this version does not know is shown too.
-            stage.count > 0 && Milestone(named: name).map(milestones.contains) != false
-        }
+        let reached = result.milestones.entries.filter { _, stage in stage.count > 0 }
         let rows = reached.map { name, stage -> [String] in
             func interval(_ statistic: SummaryStatistic) -> String {
                 stage.spread.intervals?[statistic].map(Amounts.durations) ?? "-"
@@ -319,7 +324,7 @@ struct RunPage {
         let header =
             ["After the fault", "runs"] + (isWide ? names.flatMap { [$0, "95 %"] } : names + ["95 % of the p50"])
         return plainSection(
-            "Failover stages", [.table(header, rows)] + remarks.map { room == .narrow ? .line($0) : .paragraph($0) })
+            "Failover stages", [.table(header, rows)] + remarks.map { .paragraph($0) })
     }
 
     /// An explanation of the stages if the fault hits no server, or if its victims keep running in isolation.
@@ -338,7 +343,7 @@ struct RunPage {
 
     // MARK: Sensitivity and hints
 
-    var sensitivity: Report.Section {
+    private var sensitivity: Report.Section {
         var blocks: [Report.Block] = []
         if let figure = RunFigures(result: result).sensitivity, let table = result.sensitivity {
             let methodNote =
@@ -358,7 +363,7 @@ struct RunPage {
 
     private var closing: [String] {
         [
-            result.fix == nil || room == .file ? nil : fixText, precisionText, envelope.guesses, placementHint,
+            room == .file ? nil : fixText, precisionText, envelope.guesses, placementHint,
             timelineHint,
         ].compactMap(\.self)
     }
@@ -367,16 +372,18 @@ struct RunPage {
 
     var precisionText: String? { result.precision.map { StatisticValue.precision($0, replications: runCount) } }
 
-    var placementHint: String? {
+    private var placementHint: String? {
         guard result.drawn == true else { return nil }
         return "The scheduler places the pods in each run (rehearse place \(path)). To use your real "
             + "placement, add the Pod objects"
     }
 
-    var timelineHint: String {
+    private var timelineHint: String {
         let settings = result.set.map { " --set \(Phrase.shellQuoted($0))" }.joined()
         let seed = result.seed == 1 ? "" : " --seed \(result.seed)"
-        return "One run, step by step: rehearse timeline \(path) --scenario \(result.scenario)\(seed)\(settings)"
+        return
+            "One run, step by step: rehearse timeline \(path) "
+            + "--scenario \(Phrase.shellQuoted(result.scenario))\(seed)\(settings)"
     }
 }
 

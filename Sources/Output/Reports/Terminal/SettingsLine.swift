@@ -3,10 +3,8 @@ import Wording
 
 /// The line with which every screen names the `--set` options that it was given.
 package enum SettingsLine {
-    /// Empty if there are none.
-    package static func lines(of settings: [String], width: Int) -> [StyledLine] {
-        line(settings.map(Phrase.shellQuoted)).map { StyledLine.paragraph($0, .muted, width: width) } ?? []
-    }
+    /// Nil if there are none.
+    static func text(of settings: [String]) -> String? { line(settings.map(Phrase.shellQuoted)) }
 
     /// The same for the command that reproduces a result.
     static func text(command: String) -> String? {

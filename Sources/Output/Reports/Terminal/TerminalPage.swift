@@ -5,6 +5,7 @@ import Wording
 package struct TerminalPage {
     /// The sections to print, in order, with their charts replaced by text.
     private let parts: [Report.Section]
+    private let shortAnswer: ShortAnswer?
 
     package init(_ report: Report) {
         let answer = report.answer.first.map { [Report.Block.answer($0)] } ?? []
@@ -17,6 +18,8 @@ package struct TerminalPage {
         sections += report.sections.filter { !$0.isInOpening }
         if report.showsAssumptions { sections += TerminalPage.assumptionSections(report) }
         sections += [Report.Section("", report.closing), Report.Section("", report.change)]
+        shortAnswer = report.shortAnswer
+        if shortAnswer != nil { sections = report.sections }
         let printable = sections.map { section in
             Report.Section(section.isPlain ? "" : section.heading, section.blocks.flatMap(TerminalPage.textBlocks))
         }
@@ -45,7 +48,10 @@ package struct TerminalPage {
     }
 
     /// For issues and wikis.
-    package var markdown: String { parts.flatMap(MarkdownPage.parts).joined(separator: "\n\n") + "\n" }
+    package var markdown: String {
+        let opening: [Report.Section] = shortAnswer.map { [Report.Section("", $0.blocks)] } ?? []
+        return (opening + parts).flatMap(MarkdownPage.parts).joined(separator: "\n\n") + "\n"
+    }
 
     // MARK: On a terminal
 
@@ -53,10 +59,12 @@ package struct TerminalPage {
     ///   - width: characters per line.
     ///   - heading: adds the terminal's emphasis to a text.
     package func lines(width: Int, heading: (String) -> String = { $0 }) -> [String] {
-        var lines: [String] = []
+        var lines: [String] = (shortAnswer.map { AnswerScreen($0, width: width).lines } ?? []).map { line in
+            line.spans.map { [.plain, .muted].contains($0.style) ? $0.text : heading($0.text) }.joined()
+        }
         var previousBlock: Report.Block?
         for part in parts {
-            if previousBlock != nil { lines.append("") }
+            if !lines.isEmpty { lines.append("") }
             if !part.heading.isEmpty { lines.append(heading(part.heading)) }
             for (index, block) in part.blocks.enumerated() {
                 if index > 0, let previousBlock, !TerminalPage.areAdjacent(previousBlock, block) { lines.append("") }

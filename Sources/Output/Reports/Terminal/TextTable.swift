@@ -8,9 +8,20 @@ extension Report.Table {
     ///
     /// - Parameter narrowest: the minimum width of a wrapped column.
     package func lines(indent: Int = 2, width: Int, narrowest: Int = 16) -> [String] {
-        if let lines = columns(indent: indent, width: width, narrowest: narrowest) { return lines }
-        if let lines = withShortNames?.columns(indent: indent, width: width, narrowest: narrowest) { return lines }
+        if let lines = columns(indent: indent, width: width, narrowest: narrowest) { return Array(lines.joined()) }
+        if let lines = withShortNames?.columns(indent: indent, width: width, narrowest: narrowest) {
+            return Array(lines.joined())
+        }
         return stacked(indent: indent, width: width)
+    }
+
+    /// The lines of the header and of each row, for a layout that puts text between them.
+    func linesByRow(width: Int, narrowest: Int) -> (header: [String], rows: [[String]]) {
+        if let all = columns(indent: 0, width: width, narrowest: narrowest) {
+            return header.isEmpty ? ([], all) : (all[0], Array(all.dropFirst()))
+        }
+        let untitled: [String] = [""] + header.dropFirst()
+        return ([], rows.map { Self(header: untitled, rows: [$0]).stacked(indent: 0, width: width) })
     }
 
     /// The table with its long words shortened; nil if two different words would become the same.
@@ -33,8 +44,8 @@ extension Report.Table {
     /// Longer words are shortened in the middle, as in "ip-10-0-101-234..internal".
     private static let longestName = 26
 
-    /// The table's lines with aligned columns; nil if it does not fit even with wrapped cells.
-    private func columns(indent: Int, width: Int, narrowest: Int) -> [String]? {
+    /// The lines of each row, with aligned columns; nil if the table does not fit even with wrapped cells.
+    private func columns(indent: Int, width: Int, narrowest: Int) -> [[String]]? {
         let allRows = (header.isEmpty ? [] : [header]) + rows
         let columnCount = allRows.map(\.count).max() ?? 0
         let columns = (0..<columnCount).map { column in allRows.filter { column < $0.count }.map { $0[column] } }
@@ -44,7 +55,7 @@ extension Report.Table {
         // A word that is longer than its column would push the others aside.
         let longestWords = columns.map { cells in cells.map(Self.longestWord).max() ?? 0 }
         guard Self.narrow(&widths, to: availableWidth, left, longestWords, narrowest: narrowest) else { return nil }
-        return allRows.flatMap { lines(of: $0, widths, indent: indent) }
+        return allRows.map { lines(of: $0, widths, indent: indent) }
     }
 
     private static func longestWord(_ text: String) -> Int { text.split(separator: " ").map(\.count).max() ?? 0 }

@@ -74,6 +74,7 @@ package struct AskedEvent: Sendable {
             (replicas, deletions, "delete-replica"),
             (["shard"], failures, "kill-shard"), (workers + [""], ["reboot", "reboots"], "reboot-worker"),
             (workers, ["restart"], "reboot-worker"),
+            (["pvc", "pv", "claim"], ["delete", "deleted", "deletion"], "delete-pvc"),
             (["volume", "pvc", "pv", "disk", "ebs"], failures + ["delete", "wipe", "corrupt"], "lose-volume"),
             (["zone", "az"], cuts, "cut-zone"),
             (["nfs", "nfsserver"], ["restart", "reboot"], "nfs-restart"),

@@ -7,6 +7,7 @@ package enum DerivedEvent: String, CaseIterable, Sendable {
     case freezeReplica = "freeze-replica"
     case forceDelete = "force-delete"
     case loseVolume = "lose-volume"
+    case deleteClaim = "delete-pvc"
     case rebootWorker = "reboot-worker"
     case cutZone = "cut-zone"
     case nfsRestart = "nfs-restart"
@@ -16,7 +17,7 @@ package enum DerivedEvent: String, CaseIterable, Sendable {
     package var scenario: String {
         switch self {
         case .killReplica, .loseVolume: "kill-master"
-        case .deleteReplica, .forceDelete: "delete-master"
+        case .deleteReplica, .forceDelete, .deleteClaim: "delete-master"
         case .freezeReplica: "freeze-master"
         case .rebootWorker: "lose-worker"
         case .cutZone: "lose-zone"
@@ -30,15 +31,26 @@ package enum DerivedEvent: String, CaseIterable, Sendable {
     /// A clause that describes the simulated fault; nil if the event's name is clear enough.
     package var explanation: String? {
         switch self {
-        case .loseVolume: "the server is killed, and starts again without its files"
+        case .loseVolume: "the server is killed, and starts again at the same address without its files"
+        case .deleteClaim: "a master's pod goes with its claim, and comes back empty at a new address"
         case .rebootWorker: "the worker loses power without a drain, and boots again"
         case .cutZone: "the zone's workers lose all their packets, and clients are elsewhere"
         default: nil
         }
     }
 
+    /// The steps of this event, from those of the built-in scenario.
+    package func adapting(_ timeline: [Scenario.Step]) -> [Scenario.Step] {
+        var steps: [Scenario.Step] = timeline
+        steps[0].action = adapting(steps[0].action)
+        // Kubernetes deletes a claim only once its pod is gone.
+        guard self == .deleteClaim, case .deletePod(let target, _) = steps[0].action else { return steps }
+        let sameServers: Target = if case .masters = target { .sameAs(step: 0) } else { target }
+        return steps + [Scenario.Step(at: steps[0].at, action: .loseVolume(sameServers, restartAfter: nil))]
+    }
+
     /// Converts the action of the built-in scenario to that of this event.
-    package func adapting(_ action: Action) -> Action {
+    private func adapting(_ action: Action) -> Action {
         let second: Int64 = 1_000_000_000
         return switch (self, action) {
         case (.forceDelete, .deletePod(let target, _)): .deletePod(target, graceSeconds: 0)

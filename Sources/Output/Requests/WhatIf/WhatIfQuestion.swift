@@ -25,7 +25,7 @@ package struct WhatIfQuestion: Sendable {
     /// More would not fit side by side.
     package static let maxAlternatives: Int = 8
 
-    package let words: [String]
+    package internal(set) var words: [String]
     package internal(set) var changes: [Change] = []
     package internal(set) var steps: Set<Proposal.Kind> = []
     /// All steps of the overview's plan are wanted.

@@ -75,3 +75,5 @@ package struct InlineIfPresent<Value: FieldGroup>: Codable, Sendable, InlineFiel
 
     package func encode(to encoder: any Encoder) throws { try wrappedValue?.encode(to: encoder) }
 }
+
+extension OmittedIfNil: Equatable where Value: Equatable {}

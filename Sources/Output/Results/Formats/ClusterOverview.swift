@@ -87,6 +87,8 @@ package struct ClusterOverview: Codable, Sendable {
         @OmittedIfNil package var saves: Saving?
         /// Its name for `--skip` and `--with`.
         @OmittedIfNil package var key: String?
+        /// The change in a few words, if `title` has details that a screen can do without.
+        @OmittedIfNil package var brief: String?
         /// Why the plan needs it, in a sentence.
         @OmittedIfNil package var benefit: String?
 
@@ -227,6 +229,8 @@ package struct ClusterOverview: Codable, Sendable {
     @OmittedIfNil package var acceptedLostKeys: String?
     /// The command that keeps the cluster green in CI; nil unless nothing is left to fix.
     @OmittedIfNil package var keepGreen: String?
+    /// The command that the answer suggests.
+    @OmittedIfNil package var next: String?
     /// The number of workers that could take a pod but have none; nil if there is no such worker.
     @OmittedIfNil package var emptyWorkers: Int?
     /// The longest wait of each client library in a rolling restart.

@@ -23,6 +23,14 @@ extension DiffResult {
             /// The time until the first limit is reached, if the workload grows.
             @OmittedIfNil package var months: Double?
             @OmittedIfNil package var diagnosis: Diagnosis?
+            /// An event's `text` without the remarks that a brief answer makes once for all events.
+            @OmittedIfNil package var brief: String?
+            /// The lasting damage of an event in a few words.
+            @OmittedIfNil package var harm: String?
+            /// The p99 of an event's downtime in ms, or the longest with fewer than 100 runs.
+            @OmittedIfNil package var tail: Double?
+            /// True if facts that the input lacks could change the event's verdict.
+            @OmittedIfNil package var isUndecided: Bool?
 
             package init(
                 text: String, value: Double? = nil, effect: String? = nil, detail: String? = nil, isDown: Bool? = nil,
@@ -38,13 +46,15 @@ extension DiffResult {
         }
 
         package static let firstLimitID: String = "firstLimit"
+        package static let falseFailoversID: String = "falseFailovers"
+        package static let lostWritesID: String = "writesLost"
         package static let monthlyCostID: String = "monthlyCost"
         package static let failedRequestsID: String = "failedRequests"
         package static let survivorsID: String = "survivors"
         package static let resyncSurvivorsID: String = "survivorsInResync"
         /// The costs that are shown for an event that the user has asked about, even if they don't change.
         package static let costsOfEvent: [String] = [
-            "writesLost", "shardsDown", failedRequestsID, survivorsID, resyncSurvivorsID,
+            lostWritesID, "shardsDown", failedRequestsID, survivorsID, resyncSurvivorsID,
         ]
 
         /// The ID of an event, a figure of the year or a limit, or `firstLimit`. `what-if` adds `falseFailovers`,
@@ -115,16 +125,17 @@ extension DiffResult {
         package var assumptions: [String]
         /// The IDs of the events to which the answer is narrowed; empty if it covers all.
         package var events: [String]
-        /// The events that get worse besides those that were asked about, from a few runs. They leave the gate
-        /// undecided.
+        /// The events that get worse besides those that were asked about. They are in `changes` too.
         package var otherRegressions: [Change]
         /// The facts that the input lacks to decide some event, as clauses.
         package var missing: [String]
         /// The reason why the changed cluster can't run. Nothing is simulated then.
         @OmittedIfNil package var obstacle: String?
-        /// A command that helps to get past that obstacle, or past a failure that the answer shows.
+        /// The command that the answer suggests.
         @OmittedIfNil package var next: String?
         @OmittedIfNil package var fix: EventFix?
+        /// The remarks that a brief answer shows besides the figures and their causes.
+        @OmittedIfNil package var remarks: [AnswerNote]?
         /// The peak of the cluster without the change, as a multiple of its normal load; omitted if it has none.
         @OmittedIfNil package var peak: Double?
 

@@ -184,8 +184,12 @@ package struct RunResult: CommandResult {
     /// The harm as a clause; omitted if there is none.
     @OmittedIfNil package var harm: String?
     @OmittedIfNil package var diagnosis: Diagnosis?
-    /// The result of the search for a fix, if there is no `bestChange`.
+    /// The result of the search for a fix. `bestChange` describes the same fix.
     @OmittedIfNil package var fix: EventFix?
+    /// The command that the answer suggests.
+    @OmittedIfNil package var next: String?
+    /// The remarks that a brief answer shows besides the figures and their causes.
+    @OmittedIfNil package var remarks: [AnswerNote]?
     /// The probability of each state at the horizon.
     package var probabilities: Probabilities
     /// The downtime, in ms.

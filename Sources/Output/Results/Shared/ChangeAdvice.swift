@@ -1,6 +1,6 @@
 /// The one change that helps most. At most one of the two fields is set.
 package struct ChangeAdvice: Codable, Sendable {
-    /// The change that helps most, simulated with the same random numbers; nil if nothing helps. For `run`,
+    /// The change that helps most, simulated with the same random numbers; nil if nothing helps. For
     /// `maintenance` and `restart` it is their part of the plan.
     package var bestChange: AdvisedChange?
     /// Replaces `bestChange`, which programs act on, if the input does not show that the masters have replicas. To get

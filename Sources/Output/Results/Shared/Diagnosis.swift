@@ -6,7 +6,7 @@ package struct Diagnosis: Codable, Sendable {
     package struct Stage: Codable, Sendable {
         /// The ID of its cause, such as `detection`.
         package var id: String
-        /// Its length in one run, in ms.
+        /// Its usual length, in ms.
         package var time: Double
 
         package init(id: String, time: Double) {
@@ -31,7 +31,7 @@ package struct Diagnosis: Codable, Sendable {
     package var settings: [String] = []
     /// The main parts of the downtime as a clause, if the event fails although writes usually resume.
     @OmittedIfNil package var downtime: String?
-    /// The parts of the downtime in one run, in order; empty if it has no end.
+    /// The parts of the median downtime, in order; empty if it has no end.
     package var stages: [Stage] = []
     /// Why no replica takes over, as a clause.
     @OmittedIfNil package var noFailover: String?
@@ -39,6 +39,8 @@ package struct Diagnosis: Codable, Sendable {
     @OmittedIfNil package var remains: String?
     /// The key of `--set` for the estimate from which most of the downtime comes, if there is one.
     @OmittedIfNil package var estimate: String?
+    /// The way to repair the damage by hand, in sentences.
+    @OmittedIfNil package var repair: String?
 
     package init(kind: Kind, cause: String, text: String) {
         self.kind = kind
@@ -55,21 +57,5 @@ package struct Diagnosis: Codable, Sendable {
             estimate.map { "Most of that time is an estimate: set \($0)" },
         ]
         return sentences.compactMap(\.self).joined(separator: ". ") + "."
-    }
-}
-
-/// The change that helps most with one event. It is offered only if its simulation shows that.
-package struct EventFix: Codable, Sendable {
-    /// The words of `what-if` that make the change; empty if none was found.
-    package var words: [String]
-    /// The change and its effect as a sentence, or a sentence that says that there is none.
-    package var text: String
-    /// The command that shows all effects of the change.
-    @OmittedIfNil package var command: String?
-
-    package init(words: [String] = [], text: String, command: String? = nil) {
-        self.words = words
-        self.text = text
-        self.command = command
     }
 }

@@ -25,7 +25,28 @@ extension DiffResult.Cluster {
     /// The IDs of the events that are DOWN only after the change, unless their risk is accepted.
     package var brokenEvents: [String] {
         (changes + (alternative?.otherRegressions ?? [])).filter { $0.becomesDown == true && $0.accepted == nil }.map(
-            \.id)
+            \.id
+        ).distinct
+    }
+
+    /// The rows of the events that the user has named.
+    package var askedEvents: [DiffResult.Figure] {
+        (figures ?? []).filter { alternative?.events.contains($0.id) == true }
+    }
+
+    /// The events that are DOWN only without the change.
+    package var curedEvents: [DiffResult.Figure] {
+        (figures ?? []).filter {
+            $0.kind == .event && $0.verdict == .better && $0.before.isDown == true && $0.after.isDown != true
+        }
+    }
+
+    /// Nil unless the change cures the loss of a worker or zone, and that does not last.
+    package var wearOff: WearOff? {
+        let ids: [String] = (figures ?? []).filter { figure in
+            figure.verdict == .better && figure.after.isDown == false && figure.before.isDown != false
+        }.map(\.id)
+        return WearOff(in: year ?? [], afterCuring: ids)
     }
 
     /// A clause on `brokenEvents`; nil if there are none.
@@ -38,14 +59,24 @@ extension DiffResult.Cluster {
 }
 
 extension DiffResult.Figure {
-    /// Follows the figure in a headline; empty unless it mostly comes from an estimate.
-    package var estimateClause: String { estimate.map { ", based on an estimate (\($0))" } ?? "" }
+    /// The size of the change, from 0 to 1. It is 2 for an event that starts or stops recovering.
+    package var magnitude: Double {
+        guard differs else { return 0 }
+        if (before.isDown == true) != (after.isDown == true) { return 2 }
+        guard let old = before.value, let new = after.value else { return 1 }
+        return abs(new - old) / max(abs(old), abs(new), .leastNormalMagnitude)
+    }
 
     package func resting(on estimate: String?) -> Self {
         var figure: Self = self
         figure.estimate = estimate
         return figure
     }
+}
+
+extension DiffResult.Figure.Cell {
+    /// Orders the results of events; higher is worse.
+    package var severity: (isDown: Int, downtime: Double) { (isDown == true ? 1 : 0, value ?? .infinity) }
 }
 
 /// The overall effect of an alternative, the worst first.
@@ -62,67 +93,19 @@ private enum AlternativeEffect: String, CaseIterable {
 
 /// The alternatives of one cluster in `what-if`.
 extension [DiffResult.Cluster] {
-    /// One sentence for a single alternative. Several get a second one, with their key figures.
+    /// The headline. For several alternatives, it groups them by their effect.
     package var summary: String {
         guard count > 1 else { return first?.headline ?? "" }
         let clauses: [String] = AlternativeEffect.allCases.compactMap { effect in
             let alike: Self = filter { Self.effect(of: $0) == effect }
-            let labels: [String] = alike.compactMap(\.alternative?.label)
-            guard let first = labels.first else { return nil }
-            guard let harm = alike[0].harmClause else { return "\(effect.rawValue) with \(Phrase.list(labels, "or"))" }
-            let others: String = Phrase.list([String](labels.dropFirst()), "or")
-            return "with \(first), \(harm)" + (others.isEmpty ? "" : "; \(effect.rawValue) with \(others) too")
-        }
-        let sharedSettings = self[0].alternative?.shared ?? []
-        let condition = sharedSettings.isEmpty ? "" : "given \(sharedSettings.joined(separator: " ")), "
-        return "\(self[0].name): \(condition)\(clauses.joined(separator: "; "))." + (keyFigures.map { " \($0)." } ?? "")
-    }
-
-    /// A headline on the first alternative that makes an event fail; nil if none does.
-    package var firstHarm: String? {
-        guard let cluster = first(where: { $0.harmClause != nil }), let harm = cluster.harmClause else { return nil }
-        return "With \(cluster.alternative?.label ?? "this change"), \(harm)"
-    }
-
-    /// The first figure that changes, and the first that changes the other way, for up to two alternatives. Nil if no
-    /// figure differs.
-    package var keyFigures: String? {
-        func figure(_ id: String, in cluster: Element) -> DiffResult.Figure? { cluster.figures?.first { $0.id == id } }
-        let changed = flatMap { $0.figures ?? [] }.filter { $0.differs && $0.kind != .resource }
-        let broken: [String] = first { $0.harmClause != nil }?.brokenEvents ?? []
-        let harmed: DiffResult.Figure? = changed.first { $0.id == broken.first }
-        let ranked = changed.filter { $0.verdict != nil } + changed
-        // Of the first kind, the figure that changes in the most alternatives shows their range best.
-        func reach(_ figure: DiffResult.Figure) -> Int { changed.count { $0.id == figure.id && $0.verdict != nil } }
-        guard let lead = harmed ?? ranked.filter({ $0.kind == ranked[0].kind }).max(by: { reach($0) < reach($1) })
-        else {
-            return nil
-        }
-        let differing = filter { figure(lead.id, in: $0)?.differs == true }
-        let shown = differing.count > 2 ? [differing[0], differing[differing.count - 1]] : differing
-        let values = shown.map { "\(figure(lead.id, in: $0)?.after.text ?? "") with \($0.alternative?.label ?? "it")" }
-        func estimateClause(_ row: DiffResult.Figure) -> String {
-            shown.compactMap { figure(row.id, in: $0) }.first { $0.estimate != nil }?.estimateClause ?? ""
-        }
-        let baseline = self[0].alternative?.baseline ?? "before"
-        var subject = lead.kind == .event ? "Downtime of \(lead.words)" : lead.words.capitalizedFirst
-        // A name such as p99 keeps its case.
-        if lead.kind != .event, lead.words.dropFirst().first?.isNumber == true { subject = "The \(lead.words)" }
-        let sentence =
-            "\(subject): \(lead.before.text) \(baseline), \(values.joined(separator: ", "))" + estimateClause(lead)
-        // A cell about the survivors has several figures, so a list of such cells would be unreadable.
-        let listable = ranked.filter {
-            ![DiffResult.Figure.survivorsID, DiffResult.Figure.resyncSurvivorsID].contains($0.id)
-        }
-        let opposite = listable.first { other in
-            shown.contains { cluster in
-                let verdicts = [lead.id, other.id].compactMap { figure($0, in: cluster)?.verdict }
-                return verdicts.contains(.better) && verdicts.contains(.worse)
+            let labels: String = Phrase.list(alike.compactMap(\.alternative?.shortLabel), "or")
+            guard let first = alike.first else { return nil }
+            guard let harm = first.harmClause, alike.allSatisfy({ $0.harmClause == harm }) else {
+                return "\(effect.rawValue) with \(labels)"
             }
+            return "with \(labels), \(harm)"
         }
-        guard let opposite, harmed == nil else { return sentence }
-        let texts = [opposite.before.text] + shown.map { figure(opposite.id, in: $0)?.after.text ?? "unknown" }
-        return "\(sentence); \(opposite.words): \(Phrase.list(texts))" + estimateClause(opposite)
+        return "\(self[0].name): \(clauses.joined(separator: "; "))."
     }
 
     private static func effect(of cluster: DiffResult.Cluster) -> AlternativeEffect {
@@ -131,7 +114,7 @@ extension [DiffResult.Cluster] {
         let standings = (cluster.figures ?? []).filter { $0.kind != .resource }.compactMap(cluster.standing)
         let isWorse =
             standings.contains(.worse) || standings.contains(.accepted)
-            || cluster.alternative?.otherRegressions.isEmpty == false
+            || cluster.alternative?.otherRegressions.contains { $0.becomesUndecided != true } == true
             || cluster.newFindings?.contains { $0.severity != .note } == true
         if cluster.figures?.contains(where: { $0.hasLongerTail == true }) == true { return .tradeOff }
         if standings.contains(.better) {
@@ -140,5 +123,14 @@ extension [DiffResult.Cluster] {
         if isWorse { return .worse }
         if standings.contains(.undecided) || cluster.unknown?.isEmpty == false { return .unknown }
         return standings.contains(.cost) ? .cost : .same
+    }
+}
+
+extension DiffResult.Alternative {
+    /// The label without the paths of settings: `environment.nfs.rtt=1ms` becomes `rtt=1ms`.
+    package var shortLabel: String {
+        label.split(separator: " ").map { word in
+            word.prefix { $0 != "=" }.lastIndex(of: ".").map { word[$0...].dropFirst() } ?? word
+        }.joined(separator: " ")
     }
 }

@@ -71,7 +71,7 @@ extension DiffResult.Cluster {
     }
 
     /// One condition for each regression and each open point, or one passed condition if there is neither.
-    fileprivate var conditions: [OverviewResult.Condition] {
+    package var conditions: [OverviewResult.Condition] {
         func condition(_ id: String, _ verdict: OverviewResult.Condition.Outcome, _ found: String)
             -> OverviewResult.Condition
         {
@@ -93,7 +93,8 @@ extension DiffResult.Cluster {
             let found = "\(figure.shortName) rises from \(figure.text(figure.before)) to \(figure.text(figure.after))"
             unmetConditions.append(condition(figure.id.rawValue, .failed, found))
         }
-        for change in alternative?.otherRegressions ?? [] {
+        // Earlier releases took these from a few runs, and left them out of `changes`.
+        for change in alternative?.otherRegressions ?? [] where !changes.contains(where: { $0.id == change.id }) {
             unmetConditions.append(
                 condition(change.id, .undecided, "in a few runs, \(change.before) before and \(change.after) after"))
         }

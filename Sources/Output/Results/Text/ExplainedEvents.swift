@@ -4,13 +4,16 @@ extension DiffResult.Cluster {
     package var eventsToExplain: [DiffResult.Figure] {
         let events: [DiffResult.Figure] = (figures ?? []).filter { $0.after.diagnosis != nil }
         if let named = alternative?.events, !named.isEmpty { return events.filter { named.contains($0.id) } }
-        let worse: [DiffResult.Figure] = events.filter { $0.verdict == .worse && standing(of: $0) != .undecided }
-        let worstFirst: [DiffResult.Figure] =
-            worse.filter { $0.after.isDown == true } + worse.filter { $0.after.isDown != true }
-        guard worse.isEmpty, alternative != nil else { return worstFirst }
+        guard worseEvents.isEmpty, alternative != nil else { return worseEvents }
         let better: [DiffResult.Figure] = events.filter { $0.verdict == .better }.sorted { $0.remainder < $1.remainder }
         let cured: [DiffResult.Figure] = better.filter { $0.before.isDown == true && $0.after.isDown != true }
         return Array((cured + better).prefix(1)) + events.filter { $0.before.isDown == true && $0.after.isDown == true }
+    }
+
+    /// The simulated events that get worse, the largest change first.
+    package var worseEvents: [DiffResult.Figure] {
+        (figures ?? []).filter { $0.after.diagnosis != nil && $0.verdict == .worse && standing(of: $0) != .undecided }
+            .sorted { $0.magnitude > $1.magnitude }
     }
 
     /// The other figures whose cause an answer shows: those that get worse, and the costs of a named event.
@@ -82,7 +85,7 @@ extension DiffResult.Figure {
 
 extension Diagnosis {
     /// The main causes alone explain the improvement: a failure is gone, or the longest stage is clearly shorter.
-    fileprivate func isOutdone(by other: Diagnosis) -> Bool {
+    package func isOutdone(by other: Diagnosis) -> Bool {
         guard kind == .downtime, let old = stages.map(\.time).max(), let new = other.stages.map(\.time).max() else {
             return true
         }

@@ -11,6 +11,8 @@ package struct Delay: Sendable, Equatable {
         case startDelay
         /// A master is back, but others still flag it as FAIL.
         case failFlag
+        /// Clients reach the master, but a network fault keeps it from another master's cluster bus.
+        case busBlocked
         /// The masters don't know each other's addresses.
         case newAddresses
         /// A master has cluster_state:fail for another reason.
@@ -32,13 +34,18 @@ package struct FailoverHindrance: Sendable, Equatable {
     /// The raw values appear in JSON.
     package enum Kind: String, Sendable {
         case notDetected, notElected, noQuorum, shardDown, noReplica, staleReplica, failoverDisabled
+        /// The masters that clients can't reach are a majority, so they keep their roles.
+        case quorumCutOff
 
         /// The failover only needs more time.
         package var passes: Bool { self == .notDetected || self == .notElected }
+
+        /// Too few masters are left for an election on the clients' side.
+        package var lacksVoters: Bool { self == .noQuorum || self == .quorumCutOff }
     }
 
     package let kind: Kind
-    /// For `noQuorum`, the masters that are away. Otherwise the master, and then its replicas.
+    /// For `noQuorum` and `quorumCutOff`, the masters that are away. Otherwise the master, and then its replicas.
     package let servers: [Int]
     /// Their workers, if all of those are lost, cut off or drained; otherwise empty.
     package let workers: [String]

@@ -63,9 +63,29 @@ extension ClusterSimulation {
             let index = nodes[p].table.index(of: processes[q].nodeID)
             guard index != noPeer else { continue }
             if !knowsAddress(p, of: q), !knowsAddress(q, of: p) { return .newAddresses }
-            if nodes[p].table.peers[Int(index)].flags.has(.fail) { reason = .failFlag }
+            let peer = nodes[p].table.peers[Int(index)]
+            if isBusDisturbed(p, q, at: time), peer.flags.has(.fail) || peer.flags.has(.pfail) { return .busBlocked }
+            if peer.flags.has(.fail) { reason = .failFlag }
         }
         return reason
+    }
+
+    /// Whether a fault drops packets on the bus between two servers, now or in its next flap.
+    private func isBusDisturbed(_ p: Int, _ q: Int, at time: Int64) -> Bool {
+        network.reachability.faults.contains { fault in
+            fault.delay == nil && fault.drop?.only != .data && fault.separates(p, q)
+                && (fault.from..<fault.until).contains(time)
+        }
+    }
+
+    /// Whether some of these masters run, reach each other, and are a majority of all.
+    private func keepQuorum(_ masters: [Int], of total: Int, at time: Int64) -> Bool {
+        guard !network.isFaultFree else { return false }
+        let running: [Int] = masters.filter { processes[$0].state == .running && !processes[$0].isRenamed }
+        return running.contains { p in
+            let side: Int = running.count { !network.reachability.arePartitioned(p, $0, at: time) }
+            return !isOnClientsSide(p, at: time) && Quorum(of: total).isKept(losing: total - side)
+        }
     }
 
     private func hindrance(toReplacing master: Int, of part: Int, at time: Int64) -> FailoverHindrance {
@@ -86,8 +106,8 @@ extension ClusterSimulation {
             if !takesPart(p) { masters.away += 1 }
         }
         if !Quorum(of: masters.all).isKept(losing: masters.away) {
-            return hindrance(
-                .noQuorum, (0..<count).filter { !takesPart($0) && availability.shardHistory.masters.contains($0) })
+            let away: [Int] = (0..<count).filter { !takesPart($0) && availability.shardHistory.masters.contains($0) }
+            return hindrance(keepQuorum(away, of: masters.all, at: time) ? .quorumCutOff : .noQuorum, away)
         }
 
         // Each replica gets as far as one of these, and the one that gets furthest decides.

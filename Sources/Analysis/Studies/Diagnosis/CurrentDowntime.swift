@@ -1,16 +1,16 @@
 import RedisCluster
-import Survival
+package import Survival
 import SystemModel
 import Wording
 
 /// Downtime that the files show before any fault. It comes first in every result, because a headline about faults would
 /// hide it or blame a worker for it.
-struct CurrentDowntime {
+package struct CurrentDowntime {
     /// In lower case, for a headline.
-    let clause: String
+    package let clause: String
 
     /// Nil if there is none.
-    init?(_ state: ClusterState) {
+    package init?(_ state: ClusterState) {
         let condition = state.isDownAlready ? "" : "if the roles and settings are as assumed, "
         let silent = state.silentMasters.map { state.servers[$0].id }
         switch state.presentHarm {
@@ -25,7 +25,7 @@ struct CurrentDowntime {
         }
     }
 
-    var sentence: String { "\(clause.capitalizedFirst)." }
+    package var sentence: String { "\(clause.capitalizedFirst)." }
 
     /// - Parameter mayBeCutOff: true if the server that supplied CLUSTER NODES may itself be partitioned, so that it
     ///   only believes that the others are failing.

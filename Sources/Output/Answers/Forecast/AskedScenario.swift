@@ -1,0 +1,104 @@
+import Assessment
+import FixChoice
+package import ModelFile
+import ModelSources
+package import Requests
+import SavedText
+import Scenarios
+import Statistics
+import Studies
+import Survival
+package import SystemModel
+
+/// The scenario of `run` or `timeline`: one of the model's, or any event of `what-if`.
+package struct AskedScenario {
+    package private(set) var loaded: LoadedModel
+    package private(set) var scenario: Scenario
+    /// The same event as a question to `what-if`.
+    private(set) var question: WhatIfQuestion
+    /// The choices that were made for the event, as clauses.
+    private(set) var assumptions: [AssumedClause] = []
+
+    /// - Parameter name: the name of a scenario, or the words of an event with spaces between them.
+    package init(_ name: String?, _ options: StudyOptions) throws {
+        let loaded: LoadedModel = try options.input.loadForSimulation(scenario: name)
+        let stated: [String] = options.input.overrides.filter { $0.hasPrefix("scenario.") }
+        if let name, !loaded.scenarioNames.contains(name), (try? loaded.scenario(named: name)) == nil,
+            WhatIfQuestion.mayBeEvent(name)
+        {
+            do {
+                try self.init(words: name.split(separator: " ").map(String.init) + stated, about: loaded, options)
+            } catch let error as QuestionError {
+                throw UsageError("\(YAMLNode.shortened(String(error.word.prefix { $0 != "=" }))): \(error.reason)")
+            }
+        } else {
+            try self.init(options.scenario(named: name, of: loaded), stated: stated, of: loaded, options)
+        }
+    }
+
+    private init(words: [String], about today: LoadedModel, _ options: StudyOptions) throws {
+        let question: WhatIfQuestion = try WhatIfQuestion.parse(words, about: today)
+        guard !question.hasChange else { throw UsageError("only an event can be run; a setting needs --set") }
+        guard question.chains.count == 1 else {
+            throw UsageError("only one scenario can be run; join events with then")
+        }
+        let side = WhatIfSide(today, question)
+        let event: AskedEvent = question.chains[0][0]
+        guard case .scenario(var scenario, let model) = try side.simulations[0].get() else {
+            let stated: [String] = event.parameters.map { "scenario.\($0.name)=\($0.value)" }
+            let loaded: LoadedModel = FaultKind(rawValue: event.name)?.needsWrites == true ? today.withWrites : today
+            let named: Scenario = try loaded.scenario(named: event.name, overrides: stated)
+            try self.init(options.withFullHorizon(named, of: loaded), stated: stated, of: loaded, options)
+            self.scenario.name = event.text
+            return
+        }
+        let loaded: LoadedModel = today.replacingModel(by: model)
+        scenario.question = "What happens in \(scenario.name)?"
+        self.init(loaded, options.withFullHorizon(scenario, of: loaded), question)
+        assumptions = side.assumptions
+    }
+
+    private init(_ loaded: LoadedModel, _ scenario: Scenario, _ question: WhatIfQuestion) {
+        self.loaded = loaded
+        self.scenario = scenario
+        self.question = question
+    }
+
+    /// - Parameter stated: the `--set` options for its parameters.
+    private init(_ scenario: Scenario, stated: [String], of loaded: LoadedModel, _ options: StudyOptions) throws {
+        let parameters = scenario.parameters.filter { parameter in
+            stated.contains { $0.hasPrefix("scenario.\(parameter.name)=") }
+        }
+        self.init(loaded, scenario, WhatIfQuestion(scenario: scenario.name, parameters: parameters))
+        guard let place = scenario.placeParameter, !parameters.contains(where: { $0.name == place.name }),
+            let worse = try? worseFault(options)
+        else { return }
+        // The default in the user's own file is the user's choice.
+        guard loaded.scenarioFiles.contains(where: { $0.name == scenario.name && $0.isBuiltIn }) else {
+            question = WhatIfQuestion(scenario: scenario.name, parameters: parameters + [place])
+            return
+        }
+        self.scenario.timeline = worse.steps(in: loaded.model)
+        let victim: String? =
+            ClusterState(loaded.model).subject(of: worse) ?? self.scenario.timeline[0].action.workers.first
+        self.scenario.parameters = scenario.parameters.map { $0 == place ? (place.name, victim ?? "a master's") : $0 }
+    }
+
+    /// The fault that `what-if` shows for this event, if the scenario's default worker or zone gives another answer.
+    private func worseFault(_ options: StudyOptions) throws(Interrupted) -> Fault? {
+        let state = ClusterState(loaded.model)
+        let own: Fault = state.fault(of: scenario)
+        let side = WhatIfSide(loaded, question)
+        if case .success(.scenario(let chosen, _))? = side.simulations.first {
+            return chosen.timeline.map(\.action) == scenario.timeline.map(\.action) ? nil : state.fault(of: chosen)
+        }
+        let assessment = Assessment(state, options.effort(runs: SampleSize(loaded.model).comparisons))
+        guard let worst = try side.firstEvent(in: assessment), !worst.result.runs.contains(where: { $0.fault == own }),
+            let usual = JudgedEvent([try assessment.result(of: own)], in: assessment)
+        else { return nil }
+        let isAlike: Bool =
+            usual.line.verdict == worst.line.verdict && usual.diagnosis.cause.id == worst.diagnosis.cause.id
+            && usual.result.downtime.p50.value >= 0.9 * worst.result.downtime.p50.value
+        return isAlike && state.situations.isKnown ? nil : worst.result.runs[0].fault
+    }
+}

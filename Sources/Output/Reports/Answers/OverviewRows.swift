@@ -1,0 +1,91 @@
+import Results
+import Wording
+
+/// The events of an overview. Those that need attention get a row and a cause, and the others share a line.
+struct OverviewRows {
+    private typealias Event = ClusterOverview.Event
+
+    static let header: [String] = ["event", "writes stop", "limit"]
+
+    let cluster: ClusterOverview
+
+    /// Several events may have the same ID. Only the first is shown, which is the worst.
+    private var events: [Event] {
+        var ids: Set<String> = []
+        return cluster.eventsByStatus.filter { ids.insert($0.id).inserted }
+    }
+
+    var rows: [ShortAnswer.Row] {
+        let urgent: [Event] = events.filter { $0.accepted == nil && needsRow($0) }
+        // Events with the same cause follow each other, and the last of them has it.
+        var groups: [[Event]] = []
+        for event in urgent {
+            let index: Int = groups.firstIndex { haveOneCause($0[0], event) } ?? groups.count
+            if index == groups.count { groups.append([]) }
+            groups[index].append(event)
+        }
+        let table: [ShortAnswer.Row] = groups.flatMap { group in
+            group.enumerated().map { index, event in
+                ShortAnswer.Row(
+                    label: StyledLine(event.label, event.style), cells: [event.id, event.outcomeText, event.limitText],
+                    remark: index == group.count - 1
+                        ? cause(of: event, isShared: group.contains { $0.diagnosis?.text != event.diagnosis?.text })
+                        : nil)
+            }
+        }
+        return table
+            + (sharedLines + cluster.verdictNotes).map {
+                ShortAnswer.Row(label: StyledLine($0.label, $0.style), remark: $0.text)
+            }
+    }
+
+    /// An event "only drifts" if its sole problem is a layout in which the next loss would be fatal.
+    private func needsRow(_ event: Event) -> Bool {
+        guard event.status == .unknown else { return event.status != .ok && event.onlyDrifts != true }
+        return event.verdict.needs?.contains { ["dataset", "moreTime"].contains($0) } == true
+    }
+
+    private func haveOneCause(_ one: Event, _ other: Event) -> Bool {
+        guard one.status == other.status, let first = one.diagnosis, let second = other.diagnosis,
+            first.kind == second.kind,
+            first.cause == second.cause,
+            one.subjectClause(beside: first.text) == other.subjectClause(beside: second.text)
+        else { return false }
+        return first.noFailover == second.noFailover || first.kind == .failure
+    }
+
+    private func cause(of event: Event, isShared: Bool) -> String? {
+        var clauses: [String?] = [event.mainExplanation]
+        if let diagnosis = event.diagnosis, !event.isHarmless, diagnosis.kind != .harmless {
+            clauses = diagnosis.kind == .downtime ? [diagnosis.brief, diagnosis.noFailover] : [diagnosis.text]
+            if diagnosis.kind == .downtime, event.limitClause == nil {
+                clauses = [event.consequence ?? diagnosis.brief]
+            }
+        }
+        let known: String = clauses.compactMap(\.self).joined(separator: "; ")
+        let text: String = [known, event.subjectClause(beside: known) ?? ""].filter { !$0.isEmpty }.joined(
+            separator: "; ")
+        guard !text.isEmpty else { return nil }
+        return isShared ? "As in \(event.id): \(text)." : Phrase.sentence(text)
+    }
+
+    private var sharedLines: [ClusterOverview.Note] {
+        let others: [Event] = events.filter { $0.accepted == nil && !needsRow($0) }
+        var lines: [ClusterOverview.Note] = [ClusterOverview.Status.warn, .unknown, .ok].compactMap { status in
+            let alike: [Event] = others.filter { $0.status == status }
+            guard !alike.isEmpty else { return nil }
+            let times: [String] = alike.map { event in
+                "\(event.id) \(event.downtimeText)" + ((event.downtime.p50 ?? 0) > event.limit ? " (unavoidable)" : "")
+            }
+            let place: String = alike.contains { $0.drift?.loss == "lose-worker" } ? cluster.workerNoun : "zone"
+            let drift: String = status == .warn ? ": afterwards, the loss of a \(place) can be fatal" : ""
+            return ClusterOverview.Note(status: status, text: times.joined(separator: ", ") + drift)
+        }
+        for event in events {
+            guard let reason = event.accepted else { continue }
+            let text = "\(event.id) \(event.outcomeText); \(ClusterOverview.acceptance(reason))"
+            lines.append(.init(status: event.status, text: text, isAccepted: true))
+        }
+        return lines
+    }
+}

@@ -1,0 +1,119 @@
+import Quantities
+import Results
+import Wording
+
+/// Makes the answer of `run`.
+struct RunAnswer {
+    let result: RunResult
+
+    private var downtime: Downtime { result.outage.anySlot }
+    private var page: RunPage { RunPage(result: result, room: .narrow) }
+
+    var answer: ShortAnswer {
+        ShortAnswer(
+            headline: headline, context: context, header: [],
+            rows: figures.compactMap { name, value in value.map { ShortAnswer.Row(cells: [name, $0]) } }
+                + details.compactMap { name, value in value.map { ShortAnswer.Row(cells: [name, $0], isRoutine: true) }
+                },
+            notes: fix + causes + damage + (result.remarks ?? (result.caveats ?? []).notes(.but)) + assumptions,
+            next: result.next ?? result.fix?.command ?? result.advice.change?.command)
+    }
+
+    private var headline: String {
+        let effect = EventEffect(result)
+        if let network = result.network, effect.damage == nil {
+            return "\(result.model): \(network.summary.lowercasedFirst)"
+        }
+        let doubt: String = result.verdict?.verdict == .undecided ? ", as far as is known" : ""
+        return "\(result.model): \(result.scenario) \(effect.predicate)\(doubt)."
+    }
+
+    private var context: [String] {
+        let parameters: [String] = result.parameters.entries.filter { $0.value != "never" }.map {
+            "\($0.key)=\($0.value)"
+        }
+        let settings: [String] = parameters + result.set.filter { !$0.hasPrefix("scenario.") }
+        let runs: String = "\(Phrase.count(result.replications, "run")) of \(result.engine)."
+        // The fix is sought with fewer runs, which may miss a slow or a failed one.
+        let isWithinLimit: Bool = (downtime.p99 ?? .infinity) <= (result.fix?.limit ?? 0) && result.harm == nil
+        let lines: [String?] = [
+            result.header.roles?.outage, isWithinLimit ? result.fix?.reassurance : nil,
+            settings.isEmpty ? runs : "\(runs) With \(settings.joined(separator: ", ")).",
+            result.expectations?.summary, page.precisionText,
+        ]
+        return lines.compactMap(\.self) + Envelope.learned(in: result.provenance.assumptions)
+    }
+
+    /// The rows that have no value are left out.
+    private var figures: [(name: String, value: String?)] {
+        let outcomes: RunResult.Probabilities = result.probabilities
+        let costs = RunCosts(result: result)
+        let horizon: String = Amounts.setting(result.horizon)
+        return [
+            ("writes stop", page.hasDowntime ? quantiles(of: downtime) : nil),
+            (
+                "limit",
+                result.fix?.isNeeded == true && downtime.p50 != nil ? result.fix?.limit.map(Amounts.setting) : nil
+            ),
+            ("recovers within \(horizon)", outcomes.recovered.value == 1 ? nil : frequency(outcomes.recovered)),
+            ("lost keys", costs.lostKeys), ("lost writes", costs.lostKeys == nil ? costs.lostWrites : nil),
+            ("surviving servers", result.requests.flatMap { RequestsSection(requests: $0).strain }),
+        ]
+    }
+
+    private var details: [(name: String, value: String?)] {
+        [
+            ("a replica is promoted", frequency(result.probabilities.promoted)),
+            ("\(result.work?.name ?? "") takes", result.work?.takes.p50.map { Phrase.workingTime($0 * 1e6) }),
+            ("requests", result.requests.flatMap { RequestsSection(requests: $0).briefLosses }),
+            ("on the worst shard", page.worstShardDiffers ? quantiles(of: result.outage.worstSlot) : nil),
+        ]
+    }
+
+    private func frequency(_ share: ShareValue) -> String? { share.value.map { "in \(Phrase.percent($0)) of runs" } }
+
+    /// Nil if even the median run has no end.
+    private func quantiles(of outage: Downtime) -> String? {
+        guard outage.p50 != nil else { return nil }
+        return [SummaryStatistic.p50, .p90, .p99].map { quantile in
+            "\(outage[quantile].map(Amounts.duration) ?? "no end") (\(quantile.label(runs: result.replications)))"
+        }.joined(separator: ", ")
+    }
+
+    private var causes: [AnswerNote] {
+        // Results of earlier releases have only the state at the end.
+        let why: [AnswerNote] = result.diagnosis?.notes ?? page.causes.notes(.why)
+        guard let action = result.intervention else { return why + [result.diagnosis?.repair].notes(.now) }
+        return why + (result.network == nil ? [action.note] : [page.intervention.sentence].notes(.now))
+    }
+
+    private var fix: [AnswerNote] {
+        guard let fix = result.fix else { return [result.advice.change.map { BestChangeText($0).summary }].notes(.fix) }
+        return fix.notes + [result.advice.change?.onlyIf.map { "The fix works only if \($0)." }].notes(.assumed)
+    }
+
+    private var damage: [AnswerNote] {
+        let outcomes: RunResult.Probabilities = result.probabilities
+        var risks: [(String, ShareValue)] = [("a PodDisruptionBudget blocks the drain", outcomes.undrained)]
+        if result.diagnosis?.remains == nil {
+            risks += [
+                (ResidualRiskText.withoutReplica, outcomes.withoutReplica),
+                (ResidualRiskText.withoutPod, outcomes.withoutPod),
+            ]
+        }
+        let sentences: [String] = risks.filter { $1.count > 0 }.map { "After the event, \($0) \(frequency($1) ?? "")." }
+        let isImpossible: Bool = result.observed?.values.contains { !$0.possible } ?? false
+        let incident: [String] = isImpossible ? ["The observed incident does not fit this forecast."] : []
+        return (sentences + incident).notes(.but) + [result.drift?.note].compactMap(\.self)
+    }
+
+    private var assumptions: [AnswerNote] {
+        // Without a failover, writes wait until a restarted master has loaded its data.
+        let mayWaitForLoading: Bool =
+            downtime.p50 != nil && result.network == nil && downtime.p99 != 0
+            && result.probabilities.promoted.value != 1
+        let isEmpty: Bool = mayWaitForLoading && RunCosts(result: result).emptyDataset != nil
+        return (isEmpty ? [AnswerNote(.assumed, "The dataset is empty (--set data=6GB).")] : [])
+            + (result.header.roles?.notes ?? [])
+    }
+}

@@ -1,0 +1,151 @@
+import Results
+import Wording
+
+/// Makes the answer of `what-if` for one cluster and its alternatives.
+struct WhatIfAnswer {
+    private typealias Figure = DiffResult.Figure
+
+    let result: DiffResult
+    let notes: ComparisonNotes
+
+    private var clusters: [DiffResult.Cluster] { notes.clusters }
+    private var alternatives: [DiffResult.Alternative] { clusters.compactMap(\.alternative) }
+    private var fix: EventFix? { alternatives.last?.fix }
+
+    var answer: ShortAnswer {
+        let figures = WhatIfRows(table: notes.table)
+        let changes: String? = notes.changes.isEmpty ? nil : notes.changes.joined(separator: "; ") + "."
+        let context: [String?] = [
+            notes.table.hasNoChange ? fix?.reassurance : nil, changes, SettingsLine.text(command: result.command),
+            notes.usage,
+        ]
+        let parts: [[AnswerNote]] = [
+            obstacles, fix?.notes ?? [], harms, causes, remarks, clusters.flatMap(\.costSentences).notes(.plan),
+            assumptions,
+        ]
+        return ShortAnswer(
+            headline: clusters.summary,
+            context: context.compactMap(\.self) + Envelope.learned(in: result.basis.assumptions),
+            header: figures.header, rows: figures.rows, notes: Array(parts.joined()), next: notes.nextCommand)
+    }
+
+    private var obstacles: [AnswerNote] {
+        alternatives.map { alternative in
+            alternative.obstacle.map {
+                clusters.count > 1 ? "\(alternative.label) can't run: \($0)." : Phrase.sentence($0)
+            }
+        }.notes(.why)
+    }
+
+    /// Of several alternatives, only the one with the largest effect is explained.
+    private var explained: DiffResult.Cluster? {
+        let possible: [DiffResult.Cluster] = notes.table.clusters
+        return possible.first { $0.harmClause != nil } ?? possible.first { !$0.worseEvents.isEmpty }
+            ?? possible.first { !$0.changes.isEmpty } ?? possible.last
+    }
+
+    private var remarks: [AnswerNote] {
+        guard let explained else { return [] }
+        // Results of earlier releases don't say where their notes belong.
+        guard let own = explained.alternative?.remarks else {
+            return notes.caveats.notes(.but) + [notes.assumed].notes(.assumed)
+        }
+        return own.map { note in
+            let isShared: Bool = notes.table.clusters.allSatisfy { $0.alternative?.remarks?.contains(note) == true }
+            return isShared ? note : note.about("With \(explained.alternative?.shortLabel ?? "")")
+        }
+    }
+
+    // MARK: Why
+
+    private var causes: [AnswerNote] {
+        guard let cluster = explained else { return [] }
+        let asked: [Figure] = cluster.askedEvents
+        var found: [AnswerNote] = []
+        if asked.count == 1 {
+            found = asked[0].after.diagnosis?.notes ?? []
+        } else if let worst = asked.max(by: { $0.after.severity < $1.after.severity }) {
+            found = [Self.cause(of: worst)].notes(.why)
+        }
+        let worse: Figure? = cluster.worseEvents.first { event in !asked.contains { $0.id == event.id } }
+        if let worse, !asked.contains(where: { $0.after.diagnosis?.cause == worse.after.diagnosis?.cause }) {
+            let notes: [AnswerNote] = [Self.cause(of: worse)].notes(.why)
+            found += asked.isEmpty || cluster.brokenEvents.contains(worse.id) ? notes : notes.map(\.routine)
+        }
+        if asked.isEmpty, worse == nil { found += [Self.causeOfGain(in: cluster)].notes(.why) }
+        // The events explain the year, and the directive that stops all shards matters only if it changes.
+        let costs: [Figure] = cluster.costsToExplain.filter { cost in
+            cost.kind == .year ? cluster.worseEvents.isEmpty : cost.verdict == .worse || cost.id == Figure.lostWritesID
+        }
+        for cost in costs.prefix(2) {
+            let note = AnswerNote(
+                .why, "\(cost.kind == .load ? "Latency" : cost.words.capitalizedFirst): \(cost.cause ?? "").")
+            found.append(found.isEmpty || cluster.headline.contains(cost.words) ? note : note.routine)
+        }
+        guard clusters.count > 1, let first = found.first else { return found }
+        return [first.about("With \(cluster.alternative?.shortLabel ?? "")")] + found.dropFirst().map(\.routine)
+    }
+
+    private static func cause(of event: Figure) -> String? {
+        event.after.diagnosis.map { diagnosis in
+            let clauses: [String?] =
+                diagnosis.kind == .downtime ? [diagnosis.brief, diagnosis.noFailover] : [diagnosis.text]
+            return "\(event.id): \(clauses.compactMap(\.self).joined(separator: "; "))."
+        }
+    }
+
+    private static func causeOfGain(in cluster: DiffResult.Cluster) -> String? {
+        guard let event = cluster.eventsToExplain.first, event.verdict == .better, let before = event.before.diagnosis,
+            let after = event.after.diagnosis
+        else {
+            let gain: Figure? = cluster.figures?.first { $0.verdict == .better && $0.kind == .load }
+            return gain?.cause.map { "Without the change, \($0)." }
+        }
+        guard before.kind == .downtime else { return "Today \(event.id) fails: \(before.brief)." }
+        guard before.cause == after.cause, before.isOutdone(by: after), let longest = before.stages.map(\.time).max()
+        else {
+            return "Today \(event.id) takes \(before.isOutdone(by: after) ? before.brief : before.text)."
+        }
+        return "\(event.id) takes \(after.brief), instead of \(EventEffect.time(longest))."
+    }
+
+    // MARK: But and Assumed
+
+    private var harms: [AnswerNote] {
+        let events: [ComparisonTable.Row] = notes.table.allRows.filter { $0.first.kind == .event }
+        func sentence(_ lead: String, _ includes: (ComparisonTable.Row) -> Bool) -> String? {
+            let ids: [String] = events.filter(includes).map(\.first.id)
+            return ids.isEmpty ? nil : "\(lead): \(ids.joined(separator: ", "))."
+        }
+        var sentences: [String?] = clusters.map { cluster in
+            guard let wearOff = cluster.wearOff else { return nil }
+            if clusters.count > 1 { return "With \(cluster.alternative?.shortLabel ?? ""), \(wearOff.clause)." }
+            return cluster.headline.contains(wearOff.clause)
+                ? "Pods and roles move, which undoes the gain." : wearOff.sentence
+        }
+        if !notes.table.isNarrowed, !notes.table.hasNoChange {
+            sentences.append(
+                sentence("Still DOWN") {
+                    !$0.differs && $0.first.before.isDown == true && $0.first.after.isDown == true
+                })
+            sentences.append(
+                sentence("DOWN in a few runs on one side, perhaps by chance") { row in
+                    !row.differs && row.figures.contains { $0?.after.isDown != $0?.before.isDown }
+                })
+        }
+        sentences.append(sentence("The verdict becomes undecided for") { $0.standings.contains(.undecided) })
+        sentences += clusters.flatMap { $0.figures ?? [] }.filter { $0.kind == .tradeOff }.map {
+            $0.after.detail.map(Phrase.sentence)
+        }
+        return sentences.notes(.but) + notes.findings(isBrief: true).map { "\($0)." }.notes(.but)
+    }
+
+    private var assumptions: [AnswerNote] {
+        let estimate: String? = clusters.flatMap { $0.figures ?? [] }.filter { $0.verdict == .worse }.lazy.compactMap {
+            figure in
+            figure.estimate.map { "An estimate decides the \(figure.words): set \($0)." }
+        }.first
+        let doubts: [String] = clusters.flatMap { $0.unknown ?? [] }.map { "Undecided: \($0)" }
+        return [estimate].notes(.assumed).map(\.routine) + doubts.notes(.assumed) + (result.roles?.notes ?? [])
+    }
+}
