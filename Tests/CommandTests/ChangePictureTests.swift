@@ -13,7 +13,7 @@ struct ChangePictureTests {
             "--no-figures", "--report", page.path)
         #expect(result.status == 0, "\(result.errors)")
         let change = try #require(try result.object()["bestChange"] as? [String: Any])
-        #expect((change["title"] as? String)?.hasPrefix("Add a preStop hook") == true)
+        #expect((change["title"] as? String)?.contains("preStop hook") == true)
         let picture = try #require(change["picture"] as? [String: Any])
         #expect((picture["servers"] as? [Any])?.count == 6)
         let outage = try #require(change["outage"] as? Double)

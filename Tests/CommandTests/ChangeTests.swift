@@ -201,7 +201,8 @@ struct ChangeTests {
         #expect(try cluster.run("check paused.yaml nodes.txt").output.contains("paused at partition 4: 4 of 6 pods"))
         let plan = try cluster.run("paused.yaml nodes.txt --runs 2 --goal delete-master:2s --patch fix")
         #expect(
-            plan.output.contains("Finish the rollout") && plan.output.contains("<1 s of downtime"), "\(plan)")
+            plan.output.contains("Finish the rollout") && plan.prose.contains("rollout stops writes for <1 s"),
+            "\(plan)")
         #expect(try cluster.run("paused.yaml nodes.txt fix \(gate)").status == 0)
     }
 

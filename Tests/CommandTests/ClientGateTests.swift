@@ -119,7 +119,7 @@ struct ClientGateTests {
         let gate = "--no-advice --fail-on clients:5s --client lettuce-advised --client go-redis-advised"
         #expect(try run(gate, in: scratch).status == 2)
         let plan = try run("--patch fix", in: scratch)
-        #expect(plan.output.contains("announce-ip:") && plan.output.contains("(plan: "), "\(plan)")
+        #expect(plan.output.contains("announce-ip:") && plan.prose.contains("client libraries get stuck"), "\(plan)")
         let readme = try String(contentsOf: scratch.url.appending(path: "fix/README.md"), encoding: .utf8)
         #expect(readme.contains("on the servers. Clients can wait longer: "), "\(readme)")
         let after = try run("fix \(gate)", in: scratch)

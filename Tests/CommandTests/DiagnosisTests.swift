@@ -35,7 +35,7 @@ struct DiagnosisTests {
         ("appendfsync=always kill-master", ["each write blocks its server until NFS confirms it"]),
         ("network-latency=20ms kill-master", ["a round trip of 40 ms"]),
         ("timeout=2s", ["outlast the node timeout of 2 s", "rehearse tradeoff"]),
-        ("replication-lag=30s then freeze-master", ["before it has received the last writes"]),
+        ("replication-lag=30s then freeze-master", ["writes that don't reach the replica"]),
     ])
     func answersNameTheCause(question: String, parts: [String]) throws {
         let output: String = try ask("what-if", Tool.twoNodes, question).output
@@ -69,11 +69,13 @@ struct DiagnosisTests {
     @Test func aCrashLoopHeadsTheAnswersAndFailsTheGate() throws {
         let cluster = OrdinaryCluster(fields: [OrdinaryCluster.strictProbe], settings: OrdinaryCluster.slowData)
         let gate: Tool.Result = try ask("overview", cluster, "--no-advice --fail-on kill-master")
-        #expect(gate.status == 2 && gate.output.contains("a restarted server can't come back: the liveness probe"))
+        #expect(
+            gate.status == 2 && gate.output.contains(/a restarted server may not come back.*he liveness probe/),
+            "\(gate)")
         let answer: String = try ask("what-if", cluster, "kill-master").output
-        #expect(answer.contains("can't come back") && answer.contains("liveness kill-master"), "\(answer)")
-        #expect(try !ask("what-if", cluster, "liveness kill-master").output.contains("can't come back"))
-        #expect(try ask("run", cluster, "kill-master").output.contains("Why it fails: the liveness probe"))
+        #expect(answer.contains("not come back") && answer.contains("liveness kill-master"), "\(answer)")
+        #expect(try !ask("what-if", cluster, "liveness kill-master").output.contains("not come back"))
+        #expect(try ask("run", cluster, "kill-master").output.contains("Why The liveness probe"))
     }
 
     @Test(arguments: ["reboot-worker", "lose-worker"])

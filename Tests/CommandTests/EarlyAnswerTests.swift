@@ -18,7 +18,7 @@ struct EarlyAnswerTests {
             """)
         #expect(result.status == 143, "\(result.errors)")
         #expect(result.errors.contains("interrupted: the answer covers only what was simulated so far"))
-        #expect(result.output.matches(of: /DOWN +any worker is drained/).count == 1, "\(result.output)")
+        #expect(result.output.matches(of: /DOWN +drain/).count == 1, "\(result.output)")
         #expect(!result.output.contains("[1]") && !result.output.contains("nothing left to fix"))
     }
 

@@ -32,7 +32,7 @@ struct FalseSurvivalTests {
         let dump = try scratch.write("dump.yaml", ClusterDump(workers: 6).text)
         let open = try Tool.run([dump, "--fail-on", "kill-master"] + Self.few(2))
         #expect(
-            open.status == 3 && open.output.contains("\nUNKNOWN server crashes") && !open.output.contains("\nOK  "),
+            open.status == 3 && open.output.contains(/\nUNKNOWN .*kill-master/) && !open.output.contains("\nOK  "),
             "\(open.output)")
         #expect(try Tool.run([dump, "--fail-on", "kill-master:1s"] + Self.few(2)).status == 2)
     }
@@ -101,7 +101,7 @@ struct FalseSurvivalTests {
         let scratch = try Scratch()
         let nodes = try scratch.write("nodes.txt", Self.failingOver)
         let run = try Tool.run(["run", nodes, "kill-master"] + Self.few(2)).output
-        #expect(run.hasPrefix("Some slots refuse writes now: master 10.0.0.1:7001 is not answering.\n"))
+        #expect(run.hasPrefix("nodes: some slots refuse writes now: master 10.0.0.1:7001 is not answering.\n"))
         #expect(try Tool.run([nodes, "--fail-on", "drain"] + Self.few(2)).status == 2)
         let healthy = try scratch.write("healthy.txt", Self.failingOver.replacing(",fail?", with: ""))
         let difference = try Tool.run(["diff", healthy, nodes] + Self.few(2)).output

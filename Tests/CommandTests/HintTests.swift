@@ -18,19 +18,14 @@ struct HintTests {
         ("M drain", "run M drain"),
         ("advise M drain", "run M drain"),
         ("M timeline drain --run 3", "timeline M drain --run 3"),
-        ("run M drain node1", "run M drain --set scenario.node=node1"),
-        ("run M delete-pod redis-app-1", "run M delete-pod --set scenario.pod=redis-app-1"),
         ("check M cluster-node-timeout=2000", "check M --set cluster-node-timeout=2000"),
     ]
 
     static let whatIfCorrections: [(typed: String, meant: String)] = [
-        ("run M kill-master kill-master", "what-if M kill-master then kill-master"),
         ("whatif M timeout=2s drain", "what-if M timeout=2s drain"),
         ("what if M timeout=2s drain", "what-if M timeout=2s drain"),
         ("M timeout=2s", "what-if M timeout=2s"),
-        ("run M nfs-stall for=1min", "what-if M nfs-stall for=1min"),
         ("run M pdb drain", "what-if M pdb drain"),
-        ("run M reboot-worker", "what-if M reboot-worker"),
     ]
 
     private func words(_ line: String) -> [String] {
@@ -50,6 +45,15 @@ struct HintTests {
         #expect([1, 64].contains(result.status) && result.output.isEmpty)
         #expect(result.errors.contains(": rehearse \(words(line.meant).joined(separator: " "))\n"), "\(result.errors)")
         try expectToWork(words(line.meant))
+    }
+
+    @Test(arguments: [
+        ("drain node1", "node1"), ("delete-pod redis-app-1", "redis-app-1"), ("nfs-stall for=1min", "for=1min"),
+        ("kill-master kill-master", "kill-master then kill-master"), ("reboot-worker", "reboot-worker"),
+    ])
+    func runTakesTheEventsOfWhatIf(event: String, name: String) throws {
+        let result: Tool.Result = try Tool.run(words("run M \(event) --runs 2"))
+        #expect(result.status == 0 && result.output.split(separator: "\n\n")[0].contains(name), "\(result)")
     }
 
     @Test(arguments: ["qqqqqqqq M", "run M drain node9", "M qqqqqqqq", "run M drain --runs 0"])
@@ -75,7 +79,7 @@ struct HintTests {
     ])
     func theHintsOfAScreenWork(line: String) throws {
         let result = try Tool.run(words(line))
-        let pattern = /(?::|run) rehearse ([a-z].*?)(?:[.,;)](?: |\n)|\n)/
+        let pattern = /(?::|run|see|Next *) rehearse ([a-z].*?)(?:[.,;)](?: |\n)|\n)/
         let hints = Set((result.errors + result.output).matches(of: pattern).map { words(String($0.output.1)) })
         #expect(!hints.isEmpty, "\(result.output)")
         for hint in hints where hint[0] != "apply" {

@@ -34,7 +34,9 @@ struct KubectlTests {
     func run() throws {
         let result = try ask("kubectl rehearse run -n prod delete-master --replications 20 --quiet")
         #expect(result.status == 0, "\(result.errors)")
-        #expect(result.output.contains("delete-master: 20 runs"), "\(result.output)")
+        #expect(
+            result.prose.contains(/20 runs .* Next kubectl rehearse what-if -n prod .*delete-master/),
+            "\(result.output)")
         #expect(result.errors.contains("going on with what may be read"), "\(result.errors)")
     }
 

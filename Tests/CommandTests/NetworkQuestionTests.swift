@@ -63,19 +63,19 @@ struct NetworkQuestionTests {
 
     @Test func aCutReplicationLinkShowsItsLag() throws {
         let text = try answer("cut-link from=0 to=3 for=40s")
-        #expect(text.contains(/no failover, and no writes stop \(a replica falls \d\d s behind/), "\(text)")
+        #expect(text.contains(/no failover, and no writes stop.*A replica falls \d\d s behind/), "\(text)")
     }
 
     @Test func onlyClientsBehindACutLoseWrites() throws {
         let outside = try answer("cut-worker node=h1")
-        #expect(outside.contains("lost writes 0") && outside.contains("clients=both"), "\(outside)")
+        #expect(!outside.contains("lost writes") && outside.contains("clients=both"), "\(outside)")
         #expect(!outside.contains("may not recover"), "\(outside)")
         #expect(try answer("cut-worker node=h1 for=30s clients=both").contains(/lost writes [1-9]\d\d/))
     }
 
     @Test func aChainWithRandomVictimsGivesEachEnding() throws {
         let text = try answer("kill-master then kill-master after=20s", runs: 24)
-        #expect(text.contains("victims are random") && text.contains(/\d\d % stay down/), "\(text)")
+        #expect(text.contains("victims are random") && text.contains(/until you act in \d\d % of runs/), "\(text)")
         #expect(text.contains("and its only replica"), "\(text)")
     }
 
@@ -91,6 +91,6 @@ struct NetworkQuestionTests {
 
     @Test func slowDowntimeDoesNotHideUnsafeRoles() throws {
         let text = try answer("timeout=1s network-latency=150ms kill-master")
-        #expect(text.contains(/kill-master stops writes for [\d.]+ s \(next loss may be fatal\)/), "\(text)")
+        #expect(text.contains(/kill-master stops writes for [\d.]+ s.*losing a worker can be fatal/), "\(text)")
     }
 }

@@ -36,8 +36,8 @@ struct OverviewAdviceTests {
         let scratch = try Scratch()
         let file: String = scratch.url.appending(path: "page.html").path
         let screen: String = try Tool.shell("COLUMNS=110 \"$REHEARSE\" \(Tool.twoNodes) --report \(file)").output
-        #expect(screen.contains("Cures restart-all"))
-        #expect(!screen.contains("Cures upgrade-workers") && !screen.contains("Cures drain"))
+        let left: Substring = try #require(screen.firstMatch(of: /Still WARN:[^.]*/)).output
+        #expect(left.contains("upgrade-workers") && !left.contains("restart-all"), "\(screen)")
         let page: String = try String(contentsOfFile: file, encoding: .utf8)
         #expect(page.ranges(of: "After the plan (WARN)").count == 2)
         #expect(page.contains("After the plan (OK): over the limit, but unavoidable"))

@@ -14,14 +14,16 @@ struct OverviewTests {
 
         let verdicts = lines.compactMap { line in ["DOWN", "WARN", "OK"].firstIndex { line.hasPrefix("\($0) ") } }
         #expect(verdicts == verdicts.sorted() && verdicts.first == 0)
-        #expect(lines.contains { $0.hasPrefix("DOWN") && $0.contains("worker dies") && $0.contains("until you act") })
-        #expect(lines.contains { $0.hasPrefix("[1] ") })
+        #expect(lines.contains { $0.hasPrefix("DOWN") && $0.contains("lose-worker") && $0.contains("until you act") })
+        #expect(lines.contains { $0.hasPrefix("Plan ") })
     }
 
-    @Test("The examples fit on one screen", arguments: ["two-nodes-six-pods", "valkey-three-zones", "session-cache"])
+    @Test(
+        "The examples are within the word limit",
+        arguments: ["two-nodes-six-pods", "valkey-three-zones", "session-cache"])
     func oneScreen(model: String) throws {
         let result = try Tool.shell("COLUMNS=100 \"$REHEARSE\" models/\(model)")
-        #expect(result.output.contains("\nPLAN") && result.output.count(where: \.isNewline) <= 36, "\(result.output)")
+        #expect(result.output.contains("\nPlan") && result.prose.split(separator: " ").count <= 320, "\(result.output)")
     }
 
     @Test("The overview of a large cluster says that its few runs can miss a slow recovery", arguments: [3, 13])
@@ -80,7 +82,7 @@ struct OverviewTests {
         #expect(both.output.hasPrefix("2 clusters: "))
         #expect(both.output.contains("orders") && both.output.contains("carts"))
         let one = try Tool.run([dump, "--replications", "1", "--quiet", "--set", "environment.redis.statefulSet=carts"])
-        #expect(one.output.contains("DOWNTIME p50") && !one.output.contains("orders"), "\(one.output)")
+        #expect(one.prose.contains("event writes stop limit") && !one.output.contains("orders"), "\(one.output)")
     }
 
     @Test("diff accepts a saved overview as one side")

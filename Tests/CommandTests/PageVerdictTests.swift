@@ -61,9 +61,10 @@ struct PageVerdictTests {
         #expect(try pages(of: result)[0].contains(PlacementMap.exampleNote) == isAssumed)
     }
 
-    @Test func anOrangeBannerSaysWhatIsWrong() throws {
+    @Test func anOrangePageSaysWhatIsWrong() throws {
         let output = try Tool.run("run", "models/six-processes", "kill-master", "--runs", "10", "-o", "json")
-        let dashboard = try #require(SavedResult(output.output).file.result.report(in: .file).dashboards.first)
-        #expect(dashboard.tone == .warn && dashboard.verdict.hasSuffix("but problems can remain afterwards"))
+        let result = try SavedResult(output.output).file.result
+        #expect(result.report(in: .file).dashboards.first?.tone == .warn)
+        #expect(try pages(of: result)[0].contains(/After the event, process \d is not back/))
     }
 }

@@ -117,7 +117,7 @@ struct PatchFolderTests {
         let result = try run(
             """
             rehearse run dump.yaml freeze-master --replications 12 --patch fix >/dev/null
-            grep -rl hunter2 fix; grep -h failover fix/values.yaml
+            grep -rl hunter2 fix; grep -h no-failover fix/values.yaml
             """, files: ["dump.yaml": Self.release(lines, isKnown: true)])
         #expect(result.output == "    cluster-replica-no-failover no\n", "\(result)")
     }
@@ -130,7 +130,7 @@ struct PatchFolderTests {
             rehearse \(command) dump.yaml nodes.txt --replications 2 --patch fix | tr '\\n' ' '
             cat fix/rehearse.plan
             """, files: ["dump.yaml": ClusterDump(workers: 2).text, "nodes.txt": ClusterDump.roles()])
-        #expect(result.output.contains("The files are in fix.") && !result.output.contains("To write the fixes"))
+        #expect(result.prose.contains("The files are in fix.") && !result.output.contains("To write the fixes"))
         #expect(result.output.contains(#""text" : "add worker"#), "\(result)")
     }
 

@@ -42,9 +42,10 @@ struct ReadmeTests {
     /// `make answers` would refresh its output even if the fixes no longer worked.
     @Test("The tutorial takes its example from DOWN to OK")
     func tutorial() throws {
-        let counts: [String] = try MarkdownFile.at("docs/tutorial.md").code.filter { $0.contains(" DOWN, ") }
-        #expect(counts.first?.hasPrefix("0 DOWN") == false)
-        #expect(counts.last?.starts(with: /0 DOWN, 0 WARN, \d+ OK, 0 UNKNOWN/) == true)
+        let lines: [String] = try MarkdownFile.at("docs/tutorial.md").code
+        let cure: Int = try #require(lines.firstIndex { $0.contains(/survives all \d+ events\.$/) })
+        #expect(lines[..<cure].contains { $0.hasPrefix("DOWN") })
+        #expect(!lines[cure...].contains { $0.starts(with: /DOWN|WARN|UNKNOWN/) })
     }
 
     @Test("The pages that the code and its messages mention exist")

@@ -9,7 +9,7 @@ struct ReplayLogsTests {
     @Test func theExampleIsExplained() throws {
         let result = try Tool.run(["replay", logs, Tool.sixProcesses])
         #expect(result.status == 0, "\(result.errors)")
-        for part in ["took over", "User requested shutdown", "To be expected: yes", "rehearse what-if"] {
+        for part in ["took over", "User requested shutdown", "To be expected: yes", "CLUSTER FAILOVER"] {
             #expect(result.output.contains(part), "\(result.output)")
         }
     }

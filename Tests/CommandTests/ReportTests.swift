@@ -31,7 +31,7 @@ struct ReportTests {
             for name in scenarios.compactMap({ $0["name"] as? String }) {
                 let run = try Tool.run("run", "models/\(model)", "--scenario", name, "--replications", "1", "--quiet")
                 #expect(run.status == 0, "\(model) \(name): \(run.errors)")
-                #expect(run.output.contains("replica is promoted"), "\(model) \(name)")
+                #expect(run.output.contains("\nWhy "), "\(model) \(name)")
             }
         }
     }
@@ -77,7 +77,7 @@ struct ReportTests {
         let longest = try #require((json["longestStall"] as? [String: Any])?["p50"] as? Double)
         #expect(longest > 10_000 && longest < 25_000)
         #expect((json["stalledServers"] as? [String: Any])?["p50"] as? Double == 6)
-        #expect(try Tool.run(outage + busy).output.contains("frozen by storage"))
+        #expect(try Tool.run(outage + busy + ["-o", "wide"]).output.contains("frozen by storage"))
     }
 
     @Test("A story shows the same run that the run command counts")

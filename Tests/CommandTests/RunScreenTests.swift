@@ -10,7 +10,7 @@ struct RunScreenTests {
     }
 
     private func run(_ arguments: String...) throws -> String {
-        try Tool.run(["run", Tool.twoNodes, "--runs", "3"] + arguments).output
+        try Tool.run(["run", Tool.twoNodes, "--runs", "3"] + arguments).prose
     }
 
     @Test(arguments: [Tool.twoNodes, "models/valkey-three-zones", "models/session-cache"])
@@ -20,7 +20,9 @@ struct RunScreenTests {
             // Twelve runs add the best fix.
             let runs = ["lose-worker", "drain"].contains(name) ? "12" : "2"
             let lines = screen(try SavedResult(Tool.run("run", model, name, "--runs", runs, "-o", "json").output))
-            #expect(lines.count <= 24 && lines.allSatisfy { $0.count <= 100 }, "\(lines.joined(separator: "\n"))")
+            #expect(
+                lines.count <= 30 && lines.allSatisfy { $0.count <= 80 || $0.contains("  rehearse ") },
+                "\(lines.joined(separator: "\n"))")
             #expect(!lines.contains { $0.contains(/\s-\s\s+-/) }, "\(name)")
         }
     }
@@ -36,21 +38,21 @@ struct RunScreenTests {
         #expect(try !run("lose-pod").contains("restarts before"))
     }
 
-    @Test func anEmptyWorkerIsMentionedFirst() throws {
+    @Test func anEmptyWorkerIsMentioned() throws {
         let scratch = try Scratch()
         let spare = try scratch.write("spare.yaml", "{apiVersion: v1, kind: Node, metadata: {name: spare}}")
-        #expect(try run(spare, "lose-worker", "--set", "scenario.node=spare").hasPrefix("No server runs on spare"))
+        #expect(try run(spare, "lose-worker", "--set", "scenario.node=spare").contains("No server runs on spare"))
         #expect(try !run("lose-worker").contains("No server runs"))
     }
 
     @Test func aStepOfThePlanIsNotSimulated() throws {
         let text = try run("drain", "--with", "pdb")
-        #expect(text.hasPrefix("These figures are for today's cluster") && !text.contains("in turn"), "\(text)")
-        #expect(text.contains("rehearse what-if \(Tool.twoNodes) pdb drain\n"))
+        #expect(text.contains("These figures are for today's cluster") && !text.contains("in turn"), "\(text)")
+        #expect(text.contains("rehearse what-if \(Tool.twoNodes) pdb drain "))
     }
 
     @Test func aLongFaultEnds() throws {
-        let text = try run("nfs-stall", "--set", "scenario.for=10min")
+        let text = try run("nfs-stall", "--set", "scenario.for=10min", "-o", "wide")
         #expect(text.contains(/has recovered within 750s +100/), "\(text)")
     }
 

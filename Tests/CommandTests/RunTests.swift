@@ -88,7 +88,7 @@ struct RunTests {
 
     @Test("A recovery that leaves a master without a replica says so")
     func withoutReplica() throws {
-        let text = try run("--replications", "5").output
+        let text = try run("--replications", "5", "-o", "wide").output
         #expect(text.contains("but then a master has no replica     100 %"), "\(text)")
         let story = try Tool.run("timeline", Tool.sixProcesses, "--scenario", "kill-master").output
         #expect(!story.contains("all is well") && story.contains(" has no replica in sync."), "\(story.suffix(400))")

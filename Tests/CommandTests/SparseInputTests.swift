@@ -40,7 +40,7 @@ final class SparseInputTests {
     @Test func anIdleClusterIsNotSaturated() throws {
         let text: String = try answer(
             Tool.sixProcesses, "--no-advice", "--set", "demand.keys=3000", "--set", "demand.writes=0")
-        #expect(text.contains("capacity: no known limit is in sight"))
+        #expect(text.contains("Capacity No known limit is in sight"))
     }
 
     @Test func theYearNamesTheAssumedZone() throws {
@@ -51,11 +51,11 @@ final class SparseInputTests {
     }
 
     @Test func aRestartAssumesAnEmptyDataset() throws {
-        #expect(try answer("what-if", manifest, "kill-master").contains("the times are for an empty dataset"))
+        #expect(try answer("what-if", manifest, "kill-master").contains(/empty dataset|dataset is empty/))
     }
 
     @Test func aFatalZoneHasACause() throws {
-        #expect(try answer("what-if", manifest, "lose-zone").contains("Why: the input has no zones"))
+        #expect(try answer("what-if", manifest, "lose-zone").contains("Why The input has no zones"))
     }
 
     @Test func scalingAModelOfFixedSizeNeedsADump() throws {

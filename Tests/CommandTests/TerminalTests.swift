@@ -31,8 +31,8 @@ struct TerminalTests {
         #expect(plain.hasPrefix("redis-app: if any worker dies") && plain.contains("status 0"), "\(plain)")
         #expect(!plain.contains("first verdicts") && !plain.contains("step "), "\(plain)")
         #expect(styled.contains(/31m(\e\[[0-9;]*m)*DOWN/) && styled.contains(/33m(\e\[[0-9;]*m)*WARN/), "\(styled)")
-        #expect(plain.contains(/DOWN +any worker dies +lose-worker +until you act/), "\(plain)")
-        #expect(plain.contains("LIMIT"), "\(plain)")
+        #expect(plain.contains(/DOWN +lose-worker +until you act/), "\(plain)")
+        #expect(plain.contains("limit"), "\(plain)")
         #expect(plain.split(separator: "\n").allSatisfy { $0.count <= min(columns, 110) })
     }
 
@@ -48,8 +48,8 @@ struct TerminalTests {
         let plain = styled.replacing(/\e\[[0-9;]*m/, with: "")
         #expect(plain.hasPrefix("redis-app: interrupted") && plain.contains("status 130"), "\(plain)")
         #expect(
-            plain.contains("DOWN    a worker dies: ") && plain.contains("UNKNOWN a worker is drained: not simulated"))
-        #expect(plain.contains(" 0 OK, ") && !plain.contains("first verdicts"), "\(plain)")
+            plain.contains("DOWN     a worker dies: ") && plain.contains("UNKNOWN  a worker is drained: not simulated"))
+        #expect(!plain.contains("\nOK ") && !plain.contains("first verdicts"), "\(plain)")
     }
 
     @Test("--help fits one screen, and has the manual's commands for a dump")

@@ -9,6 +9,9 @@ enum Tool {
         var status: Int32
         var output: String
         var errors: String
+
+        /// The output without its line breaks and padding.
+        var prose: String { output.replacing(/\s+/, with: " ") }
     }
 
     /// Sources/../Tests/CommandTests/Tool.swift: the package is three directories up.

@@ -35,7 +35,7 @@ final class UndecidedLoadTests {
     func whatIfPassesOrFailsOnlyIfBothEndsAgree(traffic: String, status: Int) throws {
         let answer = try Tool.run(["what-if"] + cluster + ["traffic=\(traffic)", "kill-master", "--fail-on", "worse"])
         #expect(Int(answer.status) == status, "\(answer)")
-        #expect(answer.output.contains("it is unknown whether") == (status == 3))
+        #expect(answer.prose.contains("it is unknown whether") == (status == 3))
     }
 
     @Test func theOverviewNamesTheMeasurementThatDecides() throws {

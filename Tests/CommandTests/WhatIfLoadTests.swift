@@ -21,20 +21,20 @@ struct WhatIfLoadTests {
         (cache, "connections=9000", ["with connections=9000, eviction begins"]),
         (zones, "network-latency=50ms", ["cost p99 latency", "is at the server's socket"]),
         (zones, "traffic=2x --set cpu=100m", ["already missed today"]),
-        (cache, "traffic=2x,5x", ["it has a cost with traffic=2x or traffic=5x", "(cost)"]),
-        (cache, "peak=2x,8x,20x,40x lose-worker kill-master drain", ["lose-worker", "-o wide shows"]),
+        (cache, "traffic=2x,5x", ["it has a cost with traffic=2x or traffic=5x", "lost writes in"]),
+        (cache, "peak=2x,8x,20x,40x lose-worker kill-master drain", ["lose-worker", "worse with peak=40x"]),
         (Tool.sixProcesses, "traffic=50k/s", ["load of the busiest thread unknown"]),
         (Tool.twoNodes, "traffic=5x for=4h kill-master", ["demand.peakFor: 4h", "kill-master stops writes"]),
-        (Tool.twoNodes, "slow-command=1s,30s", ["without a failover; freeze-master for=30s", "with a failover."]),
-        (Tool.twoNodes, "data=2x", [" needs ", "Try: rehearse capacity"]),
-        (Tool.twoNodes, "shards=4", ["reshards 25 % of the slots", "rehearse diff"]),
-        (Tool.twoNodes, "version=redis:8", ["restarts every pod", "rehearse diff"]),
-        (Tool.twoNodes, "kill-node", ["Best fix: add a worker", "workers=+1 kill-node"]),
-        (Tool.twoNodes, "timeout=2s,15s", ["with timeout=2s,", "(better)", "(WORSE)", "With timeout=2s: "]),
+        (Tool.twoNodes, "slow-command=1s,30s", ["freeze-master for=1s 1.0 s", "with a failover."]),
+        (Tool.twoNodes, "data=2x", [" needs ", "Next rehearse capacity"]),
+        (Tool.twoNodes, "shards=4 -o wide", ["reshards 25 % of the slots", "rehearse diff"]),
+        (Tool.twoNodes, "version=redis:8 -o wide", ["restarts every pod", "rehearse diff"]),
+        (Tool.twoNodes, "kill-node", ["Fix Add worker node3", "add-worker failback kill-node"]),
+        (Tool.twoNodes, "timeout=2s,15s", ["with timeout=2s or timeout=15s", "(WORSE)", "timeout=2s gains the most"]),
     ])
     func answers(model: String, words: String, phrases: [String]) throws {
         let result = try ask(words, of: model)
-        #expect(result.status == 0 && result.output.count { $0 == "\n" } <= 24, "\(result)")
+        #expect(result.status == 0, "\(result)")
         for phrase in phrases { #expect(text(result).contains(phrase), "\(result)") }
     }
 
@@ -55,9 +55,9 @@ struct WhatIfLoadTests {
         let reads = ["--set", "demand.reads=60k", "--set", "demand.expect.latency.p99=500us"]
         let capacity = try Tool.run(["capacity", Tool.twoNodes, "--runs", "2"] + reads)
         #expect(text(capacity).contains("First limit: the latency target"), "\(capacity)")
-        let unrelated = try ask("timeout=4s", of: Tool.twoNodes, reads)
+        let unrelated = try ask("timeout=4s -o wide", of: Tool.twoNodes, reads)
         #expect(text(unrelated).contains(/(same|similar) first capacity limit latency target in/), "\(unrelated)")
-        let busier = try ask("traffic=1.5x kill-master", of: Tool.twoNodes, reads)
+        let busier = try ask("traffic=1.5x", of: Tool.twoNodes, reads)
         #expect(text(busier).contains(/nearer first capacity limit latency target .*exceeded/), "\(busier)")
     }
 
@@ -66,13 +66,12 @@ struct WhatIfLoadTests {
         #expect(text(result).contains("are for the peak") && !result.output.contains("today"), "\(result)")
     }
 
-    @Test func onlyTheRowsThatAreWorseAreCountedAsHidden() throws {
+    @Test func noRowThatIsWorseIsHidden() throws {
         func worseRows(_ result: Tool.Result) -> Int { result.output.ranges(of: "\nWORSE ").count }
         let words = "traffic=100x timeout=4s"
         let short = try ask(words, of: Tool.twoNodes)
-        let hidden = text(short).firstMatch(of: /rows? \((\d+) WORSE\)/).flatMap { Int($0.1) } ?? 0
-        #expect(text(short).contains("more row"), "\(short)")
-        #expect(try worseRows(short) + hidden == worseRows(ask("\(words) -o wide", of: Tool.twoNodes)))
+        #expect(worseRows(short) > 0, "\(short)")
+        #expect(try worseRows(short) == worseRows(ask("\(words) -o wide", of: Tool.twoNodes)))
     }
 
     @Test(arguments: ["node=worker-a1", "count=1", "for=10min"])
@@ -88,13 +87,14 @@ struct WhatIfLoadTests {
         #expect(result["status"] as? String == "down")
     }
 
-    @Test func thePageHasFiguresInItsHeadlineAndEachRowOnce() throws {
+    @Test func thePageHasFiguresInItsHeadlineAndEachRowOnceAtTheTop() throws {
         let scratch = try Scratch()
         let page = scratch.url.appending(path: "page.html")
         #expect(try ask("timeout=2s,15s --report \(page.path)", of: Tool.twoNodes).status == 0)
         let html = try String(contentsOf: page, encoding: .utf8)
         #expect(html.contains(/<h1[^>]*>[^<]*\d s today/))
-        #expect(html.matches(of: /<t[dh][^>]*>freeze-master</).count == 1)
+        let top: Substring = try html[..<#require(html.firstRange(of: "</dl>")).lowerBound]
+        #expect(top.matches(of: /<t[dh][^>]*>freeze-master</).count == 1)
     }
 
     @Test func theHelpAndTheGuideListEveryWord() throws {

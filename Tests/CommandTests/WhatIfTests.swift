@@ -28,26 +28,27 @@ struct WhatIfTests {
         ("timeout=2s", ["cluster-node-timeout: 5 s to 2 s", "better freeze-master", "cost false failovers a month"]),
         (
             "workers=3 storage=local",
-            ["better lose-worker until you act", "cost pods tied to their worker 0 6", "their worker (today: 0)."]
+            ["better lose-worker until you act", "cost pods tied to their worker 0 6", "volumes tie pods"]
         ),
         ("nfs-latency=1ms,20ms,200ms freeze-master", ["today 1ms 20ms 200ms", "worse with nfs-latency=200ms"]),
         ("hook probe pdb drain", ["pdb: add a PodDisruptionBudget", "better drain"]),
-        ("appendonly=no nfs-stall for=2m", ["no longer survives", "Also WORSE", "keys are lost"]),
+        ("appendonly=no nfs-stall for=2m", ["no longer survives", "WORSE 2 other events", "keys are lost"]),
         ("require-full-coverage=no freeze-master", ["better shards down at once 3 of 3 1 of 3"]),
-        ("require-full-coverage=no lose-worker", ["shards down at once 3 of 3 3 of 3"]),
+        ("require-full-coverage=no lose-worker -o wide", ["shards down at once 3 of 3 3 of 3"]),
         ("reboot node2", ["reboot-worker node=node2 stops writes"]),
         ("nfs-stall for=20m", ["stops writes for 20 min"]),
         ("storage=local nfs-stall for=1m", ["better nfs-stall for=1m 58 s can't happen"]),
         ("zones=3 lose-zone", ["better lose-zone", "each zone needs one"]),
         ("anti-affinity=required", ["needs six workers, and you have two", "anti-affinity=required workers=6"]),
-        ("data=20GB memory=4Gi", ["can't run: the memory of node1", "rehearse capacity"]),
-        ("workers=4 storage=none replicas=2 version=valkey:9 timeout=1s cpu=1 traffic=2x", ["WORSE", "-o wide shows"]),
+        ("data=20GB memory=4Gi", ["can't run", "Why The memory of node1", "rehearse capacity"]),
+        ("workers=4 storage=none replicas=2 version=valkey:9 timeout=1s cpu=1 traffic=2x", ["WORSE drain"]),
     ])
-    func answersOnOneScreen(words: String, phrases: [String]) throws {
+    func answers(words: String, phrases: [String]) throws {
         let result = try ask(words)
         let lines = result.output.dropLast().split(separator: "\n", omittingEmptySubsequences: false)
         #expect(result.status == 0, "\(result.errors)")
-        #expect(lines.count <= 24 && lines.allSatisfy { $0.count <= 100 || $0.hasPrefix("Try: ") }, "\(result.output)")
+        let width: Int = words.hasSuffix("wide") ? 120 : 80
+        #expect(lines.allSatisfy { $0.count <= width || $0.hasPrefix("Next") }, "\(result.output)")
         for phrase in phrases { #expect(result.output.replacing(/\s+/, with: " ").contains(phrase)) }
     }
 
@@ -95,7 +96,7 @@ struct WhatIfTests {
     @Test(arguments: [
         ("timeout=15s freeze-master", 2), ("timeout=2s freeze-master", 0), ("timeout=5s drain", 0),
         ("timeout=2s,15s freeze-master", 2), ("anti-affinity=required", 2), ("io-threads=4 kill-master", 3),
-        ("appendonly=no nfs-stall", 3), ("timeout=15s freeze-master for=2m --accept freeze-master", 3),
+        ("appendonly=no nfs-stall", 2), ("timeout=15s freeze-master for=2m --accept freeze-master", 2),
         ("workers=3 drain node=node3", 3), ("drain", 64),
     ])
     func gate(words: String, status: Int32) throws {
@@ -106,7 +107,7 @@ struct WhatIfTests {
     @Test func aGainFromSaferRolesIsNotCreditedToTheChange() throws {
         let result = try ask("zones=2 lose-zone", of: "models/valkey-three-zones", runs: 1)
         let text = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        #expect(text.contains("WORSE lose-zone") && text.contains("today's roles are made safe too"), "\(result)")
+        #expect(text.contains("WORSE lose-zone") && text.contains("than the first column"), "\(result)")
     }
 
     @Test func lostKeysMakeAnEventWorseThatIsDownAlready() throws {
@@ -140,7 +141,7 @@ struct WhatIfTests {
     @Test func aHostTakesTimeToBoot() throws {
         let result = try ask("reboot-worker", of: "models/two-hosts", runs: 2)
         let text: String = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        #expect(text.contains("a boot takes 45 s") && text.contains(/writes .*for [45]\d s/.ignoresCase()), "\(text)")
+        #expect(text.contains("A boot takes 45 s") && text.contains(/writes .*for [45]\d s/.ignoresCase()), "\(text)")
     }
 
     @Test func writesThePlanOfDiff() throws {
@@ -160,7 +161,7 @@ struct WhatIfTests {
         let page = scratch.url.appending(path: "page.html")
         #expect(try ask("timeout=2s,15s freeze-master --report \(page.path)").status == 0)
         let html = try String(contentsOf: page, encoding: .utf8)
-        #expect(html.contains("freeze-master: median downtime") && html.contains("<ul class=\"bars"))
+        #expect(html.contains("Median downtime") && html.contains("<ul class=\"bars"))
     }
 
     @Test(arguments: [

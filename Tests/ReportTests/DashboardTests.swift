@@ -42,7 +42,7 @@ struct DashboardTests {
     func expectation(verdict: String?, tone: Tone) throws {
         var result = try forecast(verdict: verdict)
         #expect(try dashboard(result).tone == tone)
-        #expect(try dashboard(result).verdict.contains("the limit of 9 s") == (verdict != nil))
+        #expect(try (dashboard(result).lead ?? "").contains("the limit of 9 s") == (verdict != nil))
         result.probabilities.recovered.value = 0.99
         #expect(try dashboard(result).tone >= .warn)
     }

@@ -13,7 +13,7 @@ struct MarkdownPageTests {
         let report: Report = try Samples.pinned("what-if", as: DiffResult.self).report(in: .file)
         #expect(MarkdownPage([report]).text.contains("\n| better | "))
         #expect(try !HTMLPage([report], gnuplot: nil).text().contains("Main figures"))
-        #expect(try HTMLPage([report], gnuplot: nil).text().contains("events get better, but at a cost"))
+        #expect(try HTMLPage([report], gnuplot: nil).text().contains("<section class=\"answer\">"))
     }
 
     @Test("Long tables and scripts are folded in a file, but not by -o markdown", arguments: [3, 40])

@@ -65,6 +65,10 @@ package struct FixChooser<Lab: FixLab> {
             !offers.contains(where: { $0.meetsLimit && $0.harms?.isEmpty != false }),
             let cheapest = waiting.indices.min(by: { waiting[$0].cost < waiting[$1].cost })
         {
+            // A risk that depends on an unknown dataset is no reason to buy anything.
+            if waiting[cheapest].buys, offers.contains(where: { $0.isWithinLimit && $0.harms?.isEmpty != false }) {
+                return
+            }
             guard let (cluster, changes) = try lab.apply(waiting.remove(at: cheapest)),
                 changes.contains(where: { $0 != .step(.failback) || required.contains($0) }),
                 !trials.contains(where: { Set($0.changes) == Set(changes) }),
@@ -94,7 +98,9 @@ package struct FixChooser<Lab: FixLab> {
         trials[index] = confirmed
         follow(confirmed, isLeader: true)
         let isStillOffered: Bool = offers.contains { $0.changes == leader.changes }
-        guard isStillOffered, confirmed.meetsLimit || !leader.meetsLimit else { return true }
+        guard isStillOffered, confirmed.damage == leader.damage, confirmed.meetsLimit == leader.meetsLimit else {
+            return true
+        }
 
         let harms: [FixHarm] = try lab.harms(of: leader.cluster)
         trials[index].harms = harms

@@ -8,7 +8,7 @@ package struct FixTrial<Cluster> {
     /// Nil if the event can't happen any more.
     package let event: JudgedEvent?
     /// The limit is that of the cluster without the fix, which a shorter node timeout would lower.
-    package let meetsLimit: Bool
+    package let isWithinLimit: Bool
     /// Nil unless the fix was a finalist, and so was compared in all events.
     package internal(set) var harms: [FixHarm]?
 
@@ -21,12 +21,18 @@ package struct FixTrial<Cluster> {
         }
         self.changes = changes
         self.cluster = cluster
-        meetsLimit = event?.isWithin(limit) ?? true
+        isWithinLimit = event?.isWithin(limit) ?? true
     }
 
-    package var recovers: Bool { event?.recovers ?? true }
+    /// It is within the limit, and does no damage with as much data as fits.
+    package var meetsLimit: Bool { isWithinLimit && event?.result.failureIfFull?.harm == nil }
+    package var damage: JudgedEvent.Damage { event?.damage ?? .nothing }
+    package var recovers: Bool { damage == .nothing }
     /// The median, ns.
     package var downtime: Double { event?.result.downtime.p50.value ?? 0 }
+
+    /// An event that it makes worse is not survived.
+    package var hasFatalHarm: Bool { harms?.contains { $0.event?.recovers == false } == true }
 
     private var tail: Double { event?.result.downtime.p99.value ?? 0 }
 
@@ -38,27 +44,30 @@ package struct FixTrial<Cluster> {
 
     /// Whether the event is clearly less harmful than it was.
     func improves(on before: JudgedEvent) -> Bool {
-        guard recovers else { return false }
+        // Work that hangs has no downtime yet, so that is no gain.
+        guard damage <= .stuck, event?.result.runs.contains(where: \.hangs) != true else { return false }
+        guard damage == before.damage else { return damage < before.damage }
         let old: Durations = before.result.downtime
         let hadSlowTail: Bool = old.p99.value > 2 * old.p50.value + 1e9
-        return !before.recovers || Self.isShorter(downtime, than: old.p50.value)
-            || (hadSlowTail || meetsLimit) && Self.isShorter(tail, than: old.p99.value)
+        return Self.isShorter(downtime, than: old.p50.value)
+            || (hadSlowTail || isWithinLimit) && Self.isShorter(tail, than: old.p99.value)
     }
 
     /// More servers are not worth a downtime that is shorter, but still too long.
     func isWorthOffering(for before: JudgedEvent) -> Bool {
-        improves(on: before) && (meetsLimit || !before.recovers || !changes.buys)
+        improves(on: before) && (!changes.buys || isWithinLimit || damage < before.damage)
     }
 
-    /// The fix that harms no other event, then meets the limit or comes closest, and then costs least. A fix that has
-    /// not been compared counts as harmless.
+    /// The fix that recovers, then harms no other event or only slows it down, then meets the limit or comes closest,
+    /// and then costs least. A fix that has not been compared counts as harmless.
     static func best(of trials: [Self]) -> Self? {
         var remaining: [Self] = trials
         func prefer(_ isPreferred: (Self) -> Bool) {
             if remaining.contains(where: isPreferred) { remaining = remaining.filter(isPreferred) }
         }
+        prefer(\.recovers)
         prefer { $0.harms?.isEmpty != false }
-        prefer { $0.harms?.contains { $0.event?.recovers == false } != true }
+        prefer { !$0.hasFatalHarm }
         prefer(\.meetsLimit)
         let shortest: Double = remaining.map(\.downtime).min() ?? 0
         prefer { $0.meetsLimit || !isShorter(shortest, than: $0.downtime) }

@@ -26,11 +26,24 @@ package struct JudgedEvent: Sendable {
     package var state: ClusterState { assessment.state }
     package var diagnosis: EventDiagnosis { EventDiagnosis(of: line, in: state) }
 
-    /// In every run, writes resume, the keys are there, and no server is stuck.
-    package var recovers: Bool {
-        line.verdict.harm == nil && result.runs.harm == nil && result.failureIfFull?.harm == nil
-            && !result.runs.contains(where: \.isUnfinished)
+    /// The worst lasting effect of an event in any run.
+    package enum Damage: Int, Comparable, Sendable {
+        case nothing
+        /// Writes resume with all keys, but a server or the maintenance is stuck.
+        case stuck
+        case endlessDowntime, lostKeys
+
+        package static func < (one: Self, other: Self) -> Bool { one.rawValue < other.rawValue }
     }
+
+    package var damage: Damage {
+        let harms: [Harm] = [line.verdict.harm, result.runs.harm].compactMap(\.self)
+        if result.aftermath.withoutKeys.value > 0, !state.model.evidence.acceptsLostKeys { return .lostKeys }
+        if result.endless > 0 || harms.contains(where: \.stopsWrites) { return .endlessDowntime }
+        return harms.isEmpty && !result.runs.contains(where: \.isUnfinished) ? .nothing : .stuck
+    }
+
+    package var recovers: Bool { damage == .nothing }
 
     /// The acceptable downtime, ns. In a scenario, each moment at which something fails adds its event's limit.
     package var limit: Double {
@@ -57,7 +70,11 @@ package struct JudgedEvent: Sendable {
         return (lasting.map(CauseID.absence) + [.busBlocked]).contains(diagnosis.cause.id)
     }
 
-    var causes: [CauseID] { diagnosis.cause.ids }
+    var causes: [CauseID] {
+        let found: EventDiagnosis = diagnosis
+        let others: [Cause?] = [found.downtime?.longest.cause, found.downtime?.noFailover, found.ifFull]
+        return others.compactMap(\.self).reduce(found.cause) { $0.joined(with: $1) }.ids
+    }
 
     /// Whether it hits workers or zones, so that the placement of the servers matters.
     var hitsPlaces: Bool {

@@ -12,7 +12,8 @@ extension Phrase {
         let openers: Set<Substring> = [
             "a", "after", "afterwards,", "all", "an", "clients", "each", "elections", "every", "for", "host", "if",
             "in",
-            "it", "keys", "later", "memory", "most", "new", "roles", "no", "nothing", "only", "pods", "recently",
+            "it", "keys", "later", "memory", "most", "new", "roles", "runs", "victims", "no", "nothing", "only", "pods",
+            "recently",
             "replicas", "requests",
             "servers", "settings", "some", "that", "the", "there", "today", "today's", "too", "when", "with", "without",
             "writes", "you", "your", "zone",

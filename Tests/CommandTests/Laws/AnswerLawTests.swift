@@ -64,11 +64,15 @@ struct AnswerLawTests {
         let question = LawQuestion(event: ["delete-master"])
         let answer: LawAnswer<DiffResult> = try session.whatIf(question.words)
         var side: DiffResult.Cluster = answer.result.clusters[0]
-        var fix: FixClaim = try #require(try FixClaim.all(in: answer)[0])
+        var fix: EventFix = try #require(side.alternative?.fix)
         fix.downtime = 5000
         fix.tried = [
-            FixClaim.Candidate(words: fix.words, recovers: true, meetsLimit: true, harms: ["drain"], cost: 0),
-            FixClaim.Candidate(words: ["probe"], recovers: true, meetsLimit: false, harms: [], cost: 1),
+            EventFix.Trial(
+                words: fix.words, recovers: true, meetsLimit: true, downtime: 0, harms: ["drain"], hasFatalHarm: false,
+                cost: 0),
+            EventFix.Trial(
+                words: ["probe"], recovers: true, meetsLimit: false, downtime: 2000, harms: [], hasFatalHarm: false,
+                cost: 1),
         ]
         try FixLaws(session: session, question: question, side: side, fix: fix, screen: LawScreen(answer)).check()
 

@@ -5,13 +5,13 @@ struct FixLaws {
     let session: LawSession
     let question: LawQuestion
     let side: DiffResult.Cluster
-    let fix: FixClaim
+    let fix: EventFix
     let screen: LawScreen
 
     private var tally: LawTally { session.tally }
 
     func check() throws {
-        guard fix.isOffered else { return checkThatNoneIsWithheld() }
+        guard fix.isOffered else { return try checkThatNoneIsWithheld() }
         checkNeed()
         checkUndoing()
         checkRank()
@@ -35,12 +35,12 @@ struct FixLaws {
             return tally.expect(false, .fixDelivers, "\(fix.words) gives no result: \(fixed.headline)")
         }
         let result = EventClaim(figure.id, figure.after)
-        if let promise = fix.promisedDowntime {
+        if let promise = fix.downtime {
             tally.expect(
-                promise.isWithin(session.hasDefaultRuns ? 0.25 : 0.1, or: 500, of: result.median ?? .infinity),
+                promise.isWithin(0.01, or: 50, of: result.median ?? .infinity),
                 .fixDelivers, "\(fix.words) promises \(Int(promise)) ms, but its command gives \(result)")
         }
-        guard fix.chosen?.recovers != false, !(session.hasDefaultRuns && result.isOccasional) else { return }
+        guard fix.chosen?.recovers != false else { return }
         tally.expect(
             !result.isDown && !result.losesKeys && result.diagnosis?.kind != .failure, .fixDelivers,
             "\(fix.words) promises recovery, but its command gives \(result)")
@@ -48,7 +48,9 @@ struct FixLaws {
 
     private func checkHarms(in fixed: DiffResult.Cluster) {
         let added: Set<String> = fixed.worseEvents.subtracting(side.worseEvents)
-        let named: [String] = fix.harms ?? added.filter { fix.text.contains($0) }.sorted()
+        // The other harms are figures of the year, and limits.
+        let others: [DiffResult.Figure] = (fixed.figures ?? []).filter { $0.kind != .event }
+        let named: [String] = (fix.harms ?? []).filter { id in !others.contains { $0.id == id } }
         tally.expect(
             added.isSubset(of: named), .fixIsHonest,
             "\(fix.words) makes \(added.sorted()) worse, but names \(named)")
@@ -66,25 +68,21 @@ struct FixLaws {
             fixed.year?.isEmpty == false ? fixed : try session.whatIf(fix.words + question.changes).result.clusters[0]
         // The threshold is 5 %, and the margin allows for another sample of years.
         guard let exposure = all.exposure(to: question.event[0]), exposure > 0.08 else { return }
-        let isStated: Bool = fix.exposure?.isWithin(0, or: 0.1, of: exposure) ?? fix.text.contains("of the year")
+        let isStated: Bool = fix.exposure?.isWithin(0, or: 0.1, of: exposure) ?? false
         tally.expect(
             isStated && (question.isList || screen.mentions("of the year")), .fixIsHonest,
             "\(fix.words) wears off for \(Int(100 * exposure)) % of the year, but states \(fix.exposure ?? 0)")
     }
 
-    private var limit: Double {
-        let planned: [String] = ["delete", "drain", "rolling", "upgrade", "manual"]
-        let isPlanned: Bool = planned.contains { question.event.joined().contains($0) }
-        return fix.limit ?? (isPlanned ? 1000 : 3 * session.nodeTimeout(after: question.changes))
-    }
+    private var limit: Double { fix.limit ?? 0 }
 
     /// The limit applies to the slowest runs. A remark in the cell, after a comma, may be a reason for a fix too.
     private func checkNeed() {
         guard let cell = side.askedEvent?.after, let median = cell.value, !cell.text.contains(","),
             cell.diagnosis?.kind == .downtime || cell.diagnosis?.kind == .harmless
         else { return }
-        let slowest: Double = cell.detail?.statedDowntime ?? 2 * median + 1000
-        let buys: Bool = fix.buys ?? fix.words.contains { $0.contains("=+") }
+        let slowest: Double = cell.tail ?? median
+        let buys: Bool = fix.buys == true
         tally.expect(
             1.05 * slowest > limit, .fixIsHonest,
             "\(fix.words) is \(buys ? "bought" : "advised") for \(Int(slowest)) ms, within the limit of \(Int(limit))")
@@ -109,23 +107,30 @@ struct FixLaws {
         guard let chosen = fix.chosen else {
             return tally.expect(fix.kept?.isEmpty == false, .fixIsHonest, "\(fix.words) is not among those tried")
         }
-        let better: [FixClaim.Candidate] = tried.filter { $0.outranks(chosen) }
+        let better: [EventFix.Trial] = tried.filter { $0.outranks(chosen) }
         tally.expect(better.isEmpty, .fixIsHonest, "\(chosen) is chosen over \(better)")
     }
 
-    private func checkThatNoneIsWithheld() {
+    /// Neither a candidate nor the overview's plan cures an event for which no fix is offered.
+    private func checkThatNoneIsWithheld() throws {
+        if fix.isNeeded == true, question.changes.isEmpty,
+            let event = try session.overview().result.clusters[0].events.first(where: { [$0.id] == question.event })
+        {
+            tally.expect(event.fix?.status != .ok, .fixIsHonest, "no fix is offered, but the plan cures \(event.id)")
+        }
         guard let tried = fix.tried, (side.askedEvent?.after.value ?? .infinity) > 1.5 * limit + 1000 else { return }
-        let cures: [FixClaim.Candidate] = tried.filter { $0.recovers && $0.meetsLimit && $0.harms == [] }
+        let cures: [EventFix.Trial] = tried.filter { $0.recovers && $0.meetsLimit && $0.harms == [] }
         tally.expect(cures.isEmpty, .fixIsHonest, "no fix is offered, although \(cures.map(\.words)) would do")
     }
 }
 
-extension FixClaim.Candidate {
+extension EventFix.Trial {
     /// The order is: recovers, harms no other event, meets the limit or comes closest, costs least. If a candidate's
     /// harms were not examined, it is compared on the other points.
     func outranks(_ other: Self) -> Bool {
         if recovers != other.recovers { return recovers }
         if let harms, let others = other.harms, harms.isEmpty != others.isEmpty { return harms.isEmpty }
+        if hasFatalHarm != other.hasFatalHarm, harms != nil { return !hasFatalHarm }
         if meetsLimit != other.meetsLimit { return meetsLimit }
         let (time, otherTime): (Double, Double) = (downtime ?? .infinity, other.downtime ?? .infinity)
         if !meetsLimit, !time.isWithin(0.3, or: 1000, of: otherTime) { return time < otherTime }

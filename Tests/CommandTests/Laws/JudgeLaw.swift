@@ -21,16 +21,8 @@ struct JudgeLaw {
         let (asked, ran): (EventClaim, EventClaim) = (EventClaim(row.id, row.after), EventClaim(run.result))
         compare(asked, with: ran, of: "run")
         if session.hasDefaultRuns, asked.isOccasional || ran.isOccasional { return }
-        let words: [String] = try FixClaim.all(in: whatIf)[0]?.words ?? []
-        let fix: FixClaim? = try FixClaim.all(in: run)[0]
-        if fix == nil, let change = run.result.advice.change {
-            // Such a change has no words, so only its effect can be compared.
-            let promise: Double? = try FixClaim.all(in: whatIf)[0]?.promisedDowntime
-            let isAlike: Bool =
-                change.unit != .ms || promise?.isWithin(0.3, or: 1000, of: change.after.value ?? 0) == true
-            return tally.expect(
-                !words.isEmpty && isAlike, .oneJudge, "the fix is \(words) in what-if, but in run: \(change.title)")
-        }
+        let words: [String] = whatIf.result.clusters[0].alternative?.fix?.words ?? []
+        let fix: EventFix? = run.result.fix
         tally.expect(
             Set(words) == Set(fix?.words ?? []), .oneJudge,
             "the fix is \(words) in what-if, but \(fix?.words ?? []) in run")

@@ -39,7 +39,7 @@ struct EventClaim: CustomStringConvertible {
 
     /// The diagnosis is about some of the runs, so another sample may not show it.
     var isOccasional: Bool {
-        diagnosis?.text.contains(/in (some|\d+ of \d+) runs|slowest run|some placements|as much data as fits/) == true
+        diagnosis?.text.contains(/in (some|\d+ of \d+) runs|slowest run|some placements|vary widely/) == true
     }
 
     var description: String {
@@ -48,57 +48,12 @@ struct EventClaim: CustomStringConvertible {
     }
 }
 
-/// The promises of a fix, as a program reads them from the JSON. Times are in ms.
-struct FixClaim: Decodable {
-    struct Candidate: Decodable {
-        var words: [String]
-        var recovers: Bool
-        var meetsLimit: Bool
-        var downtime: Double?
-        /// Nil unless it is a finalist.
-        var harms: [String]?
-        var cost: Int
-    }
-
-    /// Each level of the JSON on the way to a fix.
-    private final class Level: Decodable {
-        let clusters: [Level]?
-        let alternative: Level?
-        let fix: FixClaim?
-    }
-
-    var words: [String]
-    var text: String
-    var command: String?
-    var kept: [String]?
-    var downtime: Double?
-    var harms: [String]?
-    var exposure: Double?
-    var buys: Bool?
-    var limit: Double?
-    var tried: [Candidate]?
-
-    /// One element for each alternative of `what-if`, or a single one for `run`.
-    static func all<Value>(in answer: LawAnswer<Value>) throws -> [FixClaim?] {
-        let top: Level = try JSONDecoder().decode(Level.self, from: Data(answer.streams.output.utf8))
-        return top.clusters?.map { $0.alternative?.fix } ?? [top.fix]
-    }
-
+extension EventFix {
     var isOffered: Bool { !words.isEmpty || kept?.isEmpty == false }
 
-    var chosen: Candidate? {
-        let alike: [Candidate] = (tried ?? []).filter { Set($0.words) == Set(words) }
+    var chosen: Trial? {
+        let alike: [Trial] = (tried ?? []).filter { Set($0.words) == Set(words) }
         return alike.first { $0.downtime == downtime } ?? alike.first
-    }
-
-    var promisedDowntime: Double? { downtime ?? (text.contains("writes go on") ? 0 : text.statedDowntime) }
-}
-
-extension String {
-    /// The time in a phrase such as "writes stop for about 8 s", in ms.
-    var statedDowntime: Double? {
-        guard let match = firstMatch(of: /writes stop for (?:about |<)?([\d.]+) (s|min)/) else { return nil }
-        return Double(match.1).map { $0 * (match.2 == "s" ? 1000 : 60_000) }
     }
 }
 

@@ -92,7 +92,8 @@ final class LawSession {
         let answer: LawAnswer<DiffResult> = try whatIf(question.words)
         let screen = LawScreen(answer)
         tally.examine(screen)
-        for (side, fix) in zip(answer.result.clusters, try FixClaim.all(in: answer)) {
+        for side in answer.result.clusters {
+            let fix: EventFix? = question.isList ? nil : side.alternative?.fix
             guard side.alternative?.obstacle == nil else { continue }
             let changes: [String] = question.isList ? side.alternative?.label.spacedWords ?? [] : question.changes
             let single = LawQuestion(changes: changes, event: question.event)

@@ -92,6 +92,11 @@ struct ScreenLaw {
             guard !side.eventRows.contains(where: { $0.id == change.id }) else { continue }
             expect(change.id, because: "\(change.id) stops recovering")
         }
+        if !question.isList, let diagnosis = side.askedEvent?.after.diagnosis {
+            for case let clause? in [diagnosis.text, diagnosis.downtime, diagnosis.ifFull] {
+                expect(clause, because: "it is a cause")
+            }
+        }
         if side.notes?.contains(where: { $0.contains("stuck") }) == true {
             expect("stuck", because: "clients get stuck")
         }

@@ -57,7 +57,9 @@ package struct Proposal: Sendable {
 
     /// A shorter title for a screen; nil if the title has no detail to leave out.
     package var brief: String? {
-        switch kind {
+        // The title of an update says what is wrong with the user's version.
+        guard !title.hasPrefix("Update") else { return nil }
+        return switch kind {
         case .handOver: "Fail over in a preStop hook"
         case .dataBeforeNext: "Make readiness wait for the sync"
         case .rejoin: "Reconnect servers in a postStart hook"

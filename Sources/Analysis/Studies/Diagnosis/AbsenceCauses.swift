@@ -90,7 +90,7 @@ extension CauseReader {
         switch probe.requirement {
         case .link where !isLoadingTooSlow: return "\(lead): it fails until a replica is in sync"
         case .state where !isLoadingTooSlow: return "\(lead): it fails while cluster_state is fail"
-        case .nothing, .connection, .answer: return "\(lead), which answers too late"
+        case .nothing, .connection, .answer: return "\(lead): the answer comes too late"
         case .dataset, .link, .state:
             // A replica that loads a full resync gets no initial delay.
             let failsAtStart: Bool =

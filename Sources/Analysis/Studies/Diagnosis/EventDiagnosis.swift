@@ -16,10 +16,14 @@ package struct EventDiagnosis {
     package private(set) var brief: String
     /// Nil if writes never wait, or usually don't resume.
     package private(set) var downtime: DowntimeCauses?
+    /// That downtime as a clause, if the event fails although writes usually resume.
+    package private(set) var usualDowntime: String?
     /// Why no replica takes over, as a clause.
     package private(set) var noFailover: String?
     /// The servers that stay away although the cluster recovers.
     package private(set) var remains: Cause?
+    /// The cause of a worse result with as much data as fits, if the size of the dataset is unknown.
+    package private(set) var ifFull: Cause?
     /// A run that shows the cause.
     package private(set) var example: FaultRun
 
@@ -46,17 +50,18 @@ package struct EventDiagnosis {
             guard !result.isDown, !result.hangs, result.downtime.p50.value > 0 else { return }
             let usual = Self(typicalRunOf: result, median: median, state.model)
             downtime = usual.downtime
+            usualDowntime = downtime == nil ? nil : usual.cause.text
             noFailover = usual.noFailover.flatMap { cause.text.contains($0) ? nil : $0 }
         } else if let run = result.runs.first(where: \.isUnfinished) {
             self.init(of: run, in: state.model)
-        } else if let run = result.failureIfFull, let fullest = state.model.fullest {
-            self.init(of: run, in: fullest)
-            prepend("with as much data as fits, ")
         } else if let slowest = Self.slowestRun(ifOnlyTailMatters: result, median: median, state.model) {
             self.init(downtimeOf: slowest, state.model)
             prepend("in the slowest run, ")
         } else {
             self.init(typicalRunOf: result, median: median, state.model)
+        }
+        if let run = result.failureIfFull, let fullest = state.model.fullest {
+            ifFull = Self(of: run, in: fullest).cause
         }
     }
 
@@ -102,6 +107,9 @@ package struct EventDiagnosis {
     private init(typicalRunOf result: FaultResult, median: Double, _ model: SystemModel) {
         let typical: TypicalRun? = TypicalRun(in: result.runs.filter(\.downtime.isFinite), median: median)
         self.init(downtimeOf: typical?.run ?? result.runs[0], times: typical?.stageTimes ?? [:], model)
+        if let typical, typical.stageTimes == nil, downtime != nil {
+            prepend("runs vary widely; in one of \(CauseReader.time(typical.run.downtime)), ")
+        }
         if !result.kind.isPlanned, result.runs.contains(where: \.outcome.promoted) {
             noFailover = noFailover.map { "in a typical run, \($0)" }
         }

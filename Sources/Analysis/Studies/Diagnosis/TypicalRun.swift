@@ -7,8 +7,8 @@ import ClusterModel
 /// the same course, and then adjusted to add up to the median.
 struct TypicalRun {
     let run: FaultRun
-    /// In ns.
-    let stageTimes: [Delay.Reason: Double]
+    /// In ns. Nil if the median lies between two courses, so that no run is near it.
+    let stageTimes: [Delay.Reason: Double]?
 
     /// Nil without runs.
     ///
@@ -17,11 +17,12 @@ struct TypicalRun {
         // A failover and a quick restart can take equally long, so the median run itself may be an unusual one.
         let sorted: [FaultRun] = runs.sorted { abs($0.downtime - median) < abs($1.downtime - median) }
         let near: Int = sorted.count { abs($0.downtime - median) <= 0.25 * median }
-        let nearest: [FaultRun] = Array(sorted.prefix(max(1, near)))
+        let nearest: [FaultRun] =
+            near > 0 ? Array(sorted.prefix(near)) : Array((sorted.filter { $0.downtime > median } + sorted).prefix(1))
         let alike: [FaultRun] = Self.largestGroup(of: Self.largestGroup(of: nearest, by: \.mainStage), by: \.course)
         guard let run = alike.first else { return nil }
         self.run = run
-        stageTimes = median.isFinite ? Self.stageTimes(of: alike, addingUpTo: median) : [:]
+        stageTimes = median.isFinite && near > 0 ? Self.stageTimes(of: alike, addingUpTo: median) : nil
     }
 
     /// Of equally large groups, the one that begins first.

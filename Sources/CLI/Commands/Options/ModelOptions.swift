@@ -72,7 +72,9 @@ struct ModelOptions: ParsableArguments {
         let event: [String] = words.filter { !WhatIfCommand.isPath($0) }
         var cluster: Self = self
         cluster.words = words.filter(WhatIfCommand.isPath)
-        guard option == nil, !cluster.paths.isEmpty, event.count > 1 || event.contains(where: { $0.contains("=") })
+        // Words on both sides of a path are not one event, but more likely include a misspelled file.
+        let isTogether: Bool = words.split(whereSeparator: WhatIfCommand.isPath).count == 1
+        guard option == nil, !cluster.paths.isEmpty, isTogether, event.count > 1 || event[0].contains("=")
         else {
             return (try inputBesideScenario(isQuiet: isQuiet, isBrief: isBrief), try named(option))
         }

@@ -1,5 +1,6 @@
 import Assessment
 import Capacity
+import ClusterModel
 import Results
 import Studies
 import Survival
@@ -34,9 +35,11 @@ extension Diagnosis {
         noFailover = found.noFailover
         remains = found.remains?.text
         estimate = found.downtime?.estimate
+        ifFull = found.ifFull.map { "with as much data as fits, \($0.text)" }
+        if found.cause.id == .absence(.diskFull) { repair = found.cause.id.repair }
         guard kind == .failure else { return }
-        downtime = found.downtime?.text
+        downtime = found.usualDowntime
         // A new server can only follow a master that works.
-        if found.example.downtime.isFinite || found.cause.id == .newAddresses { repair = found.cause.id.repair }
+        if found.example.downtime.isFinite || found.cause.id != .absence(.newNodeID) { repair = found.cause.id.repair }
     }
 }

@@ -64,7 +64,7 @@ struct FigureCause {
         let master: String = model.name(ofProcess: loss.server)
         let text: String =
             switch loss.reason {
-            case .notReplicated: "a replica replaces \(master) before it has received the last writes"
+            case .notReplicated: "\(master) accepts writes that don't reach the replica that replaces it"
             case .afterFailover: "\(master) still accepts writes after a replica has replaced it, and then drops them"
             case .notOnDisk: "\(master) restarts from files that lack its last writes, and its replicas follow it"
             }

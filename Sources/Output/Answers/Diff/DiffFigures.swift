@@ -11,7 +11,7 @@ struct DiffFigures {
     let new: ClusterOverview
     /// The events that can happen on both sides, but that were simulated on one only.
     var incomparable: Set<String> = []
-    /// The events that the user has named. Of the others, only those that differ then get a row.
+    /// The events that the user has named, which come first.
     var asked: [String] = []
     /// Nil if a side is a saved overview, or has no year.
     var causeOfYear: FigureCause?
@@ -21,9 +21,7 @@ struct DiffFigures {
         var ids: [String] = (asked + cluster.changes.map(\.id) + (old.events + new.events).map(\.id)).distinct
         // No event was simulated, so only the verdicts can be compared.
         if ids.isEmpty { ids = (new.verdicts ?? []).map(\.id) }
-        let events = ids.map { id in eventRow(id, cluster.changes.first { $0.id == id }) }.filter {
-            asked.isEmpty || asked.contains($0.id) || $0.differs
-        }
+        let events = ids.map { id in eventRow(id, cluster.changes.first { $0.id == id }) }
         let sizes = (cluster.sizes ?? []).map { size in
             Figure(
                 id: size.id, kind: .limit, words: size.words, before: .init(text: size.before),

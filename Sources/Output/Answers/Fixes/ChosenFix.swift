@@ -38,7 +38,8 @@ struct ChosenFix {
         fix.tried = trials.map { trial in
             EventFix.Trial(
                 words: trial.changes.compactMap(\.word), recovers: trial.recovers, meetsLimit: trial.meetsLimit,
-                downtime: trial.downtime.inMilliseconds, harms: trial.harms?.map(\.id), cost: trial.changes.cost)
+                downtime: trial.downtime.inMilliseconds, harms: trial.harms?.map(\.id),
+                hasFatalHarm: trial.hasFatalHarm, cost: trial.changes.cost)
         }
         return fix
     }
@@ -46,10 +47,13 @@ struct ChosenFix {
     private var reasonForNone: String {
         if event.diagnosis.kind == .unfinished { return "No fix was sought, because the runs did not finish." }
         guard event.needsFix else {
+            if event.result.failureIfFull != nil {
+                return "Whether the event needs a fix depends on the data: add --set data=SIZE."
+            }
             let limit: String = Phrase.setting(event.limit)
             return event.result.downtime.p99.value <= event.limit
-                ? "The downtime is within its limit of \(limit)."
-                : "The downtime is over its limit of \(limit), but \(event.result.kind.unavoidableDelay)."
+                ? "The event needs no fix: its default limit is \(limit)."
+                : "The event needs no fix, although it takes over \(limit): \(event.result.kind.unavoidableDelay)."
         }
         if event.waitsForFault {
             return "No change that Rehearse tried helps. Writes wait for the fault to end, so alert on it."
@@ -89,16 +93,18 @@ struct ChosenFix {
             $0.harms != nil && $0.changes != trial.changes && trial.changes.starts(with: $0.changes)
         }
         let avoided: String? = earlier?.harms?.map(\.id).first { trial.harms?.map(\.id).contains($0) != true }
-        return avoided.map { ", or \($0) gets worse" } ?? ""
+        return avoided.map { ", so that \($0) gets no worse" } ?? ""
     }
 
     private func effect(of trial: Trial) -> String {
         guard let fixed = trial.event else { return "The event then can't happen." }
-        guard fixed.recovers else { return "The cluster still does not survive the event." }
+        guard fixed.damage <= .stuck else { return "The cluster still does not survive the event." }
         let tail: String = EventEffect.time(fixed.result.downtime.p99.value.inMilliseconds)
         var writes: String = trial.downtime > 0 ? "stop for \(EventEffect.time(trial.downtime / 1e6))" : "go on"
-        if !trial.meetsLimit { writes += ", but for up to \(tail) in slow runs" }
-        guard !event.recovers else { return "Writes then \(writes)." }
+        if !trial.isWithinLimit, fixed.result.downtime.p99.value > max(event.limit, 1.2 * trial.downtime) {
+            writes += ", but for up to \(tail) in slow runs"
+        }
+        guard !event.recovers, fixed.recovers else { return "Writes then \(writes)." }
         return "The cluster then recovers\(fixed.line.verdict.isSurvival ? "" : " as simulated"), and writes \(writes)."
     }
 
@@ -110,6 +116,16 @@ struct ChosenFix {
         return WearOff(in: comparison.year ?? [], afterCuring: cured.map(\.rawValue)) ?? comparison.wearOff
     }
 
+    /// The damage that a partial fix leaves.
+    private func remainder(after trial: Trial) -> String? {
+        guard let found = trial.event?.diagnosis else { return nil }
+        guard trial.recovers else {
+            return found.cause.id == event.diagnosis.cause.id
+                ? "The fix only shortens the downtime, and the failure remains." : "Even with the fix, \(found.brief)."
+        }
+        return found.ifFull == nil ? nil : "The fix may not be enough with more data: add --set data=SIZE."
+    }
+
     private func drawbacks(of trial: Trial) -> [String] {
         guard let comparison = trial.cluster.comparison else { return [] }
         let broken: [String] = comparison.brokenEvents
@@ -117,10 +133,12 @@ struct ChosenFix {
         let undecided: [String] = comparison.regressions.filter { comparison.standing(of: $0) == .undecided }.map(\.id)
         if !undecided.isEmpty { clauses.append("the verdict is undecided for \(Phrase.list(undecided))") }
         clauses += (comparison.regressions + costs).filter { !(broken + undecided).contains($0.id) }.map(\.changeClause)
-        clauses += (comparison.newFindings ?? []).filter { $0.severity != .note }.map { $0.headline ?? $0.finding }
+        clauses += (comparison.newFindings ?? []).filter { $0.severity != .note }.map {
+            "\($0.object): \($0.headline ?? $0.finding)"
+        }
         let sentences: [String?] = [
             clauses.isEmpty ? nil : "With the fix, \(clauses.joined(separator: "; ")).",
-            wearOff(of: trial).map { $0.sentence },
+            remainder(after: trial), wearOff(of: trial)?.sentence,
             trial.cluster.alternative.fixes.first { $0.kind == .minReplicas }?.condition,
         ]
         return sentences.compactMap(\.self)
@@ -142,6 +160,7 @@ extension DiffResult.Figure {
         return switch kind {
         case .event: "\(words) goes \(range)"
         case .load where id == LoadFigures.evictionID: "\(words) \(after.text) instead of \(before.text)"
+        case .load where before.value == nil && verdict != .better: "the \(words) is \(after.text)"
         case .load, .year: "the \(words) goes \(range)"
         case .limit: "the \(words) needs \(after.text)"
         case .resource where id != Self.monthlyCostID: "you need \(after.text) \(id)"

@@ -38,7 +38,10 @@ package struct AskedScenario {
 
     private init(words: [String], about today: LoadedModel, _ options: StudyOptions) throws {
         let question: WhatIfQuestion = try WhatIfQuestion.parse(words, about: today)
-        guard !question.hasChange else { throw UsageError("only an event can be run; a setting needs --set") }
+        if let setting = question.changes.first {
+            throw UsageError("\"\(words[setting.position])\" is neither a file nor a scenario; a setting needs --set")
+        }
+        guard !question.hasChange else { throw UsageError("only an event can be run, and no step of the plan") }
         guard question.chains.count == 1 else {
             throw UsageError("only one scenario can be run; join events with then")
         }
@@ -47,9 +50,12 @@ package struct AskedScenario {
         guard case .scenario(var scenario, let model) = try side.simulations[0].get() else {
             let stated: [String] = event.parameters.map { "scenario.\($0.name)=\($0.value)" }
             let loaded: LoadedModel = FaultKind(rawValue: event.name)?.needsWrites == true ? today.withWrites : today
-            let named: Scenario = try loaded.scenario(named: event.name, overrides: stated)
+            let name: String =
+                loaded.model.kubernetes == nil ? event.name.replacing("-worker", with: "-host") : event.name
+            let named: Scenario = try loaded.scenario(named: name, overrides: stated)
             try self.init(options.withFullHorizon(named, of: loaded), stated: stated, of: loaded, options)
             self.scenario.name = event.text
+            if self.question.words.count == question.words.count { self.question = question }
             return
         }
         let loaded: LoadedModel = today.replacingModel(by: model)
@@ -81,7 +87,9 @@ package struct AskedScenario {
         self.scenario.timeline = worse.steps(in: loaded.model)
         let victim: String? =
             ClusterState(loaded.model).subject(of: worse) ?? self.scenario.timeline[0].action.workers.first
-        self.scenario.parameters = scenario.parameters.map { $0 == place ? (place.name, victim ?? "a master's") : $0 }
+        self.scenario.parameters = scenario.parameters.map {
+            $0 == place ? (place.name, victim ?? SystemNames.nodeOfMaster) : $0
+        }
     }
 
     /// The fault that `what-if` shows for this event, if the scenario's default worker or zone gives another answer.

@@ -2,6 +2,7 @@ import Experiments
 import Kubernetes
 import Quantities
 import Requests
+import Survival
 import SystemModel
 import Wording
 
@@ -13,8 +14,14 @@ extension ForecastReport {
     }
 
     var cautions: [String] {
-        [emptyWorkers].compactMap(\.self) + (ReplicationLagText(scenario, in: model)?.sentences ?? [])
+        [emptyWorkers, idleServers].compactMap(\.self) + (ReplicationLagText(scenario, in: model)?.sentences ?? [])
             + stepsNotSimulated
+    }
+
+    /// The verdict on a storage fault is for servers that take writes, but a user's scenario runs as it is.
+    private var idleServers: String? {
+        guard model.environment.load == 0, scenario.events(in: model).contains(where: \.needsWrites) else { return nil }
+        return "These figures are for idle servers, and the cause is for busy ones: add --set demand.writes=1k."
     }
 
     /// Says where the clients of a complete cut are. Other network faults have that among their own notes.

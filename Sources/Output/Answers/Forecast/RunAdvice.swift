@@ -78,6 +78,9 @@ struct RunAdvice {
         let assumptions: [AssumedClause] = scenario.assumptions.isEmpty ? network : scenario.assumptions
         let notes: [AnswerNote?] = [
             try ClientForecasts(assessment).note(about: report.scenario.events(in: report.model).map(\.rawValue)),
+            try report.verdict.flatMap { verdict throws(Interrupted) in
+                try ClientForecasts(assessment).note(onSilentMasterIn: verdict.result)
+            },
             evidence.note(on: report.verdict?.verdict.needs ?? []),
         ]
         return notes.compactMap(\.self) + report.cautions.map { AnswerNote(.but, $0) } + report.networkNotes

@@ -1,5 +1,6 @@
 import Assessment
 import Clients
+import ClusterModel
 import Results
 import Statistics
 import Studies
@@ -54,6 +55,17 @@ struct ClientForecasts {
             let worst = ClientWaitText.worst(waits.clients.pairs, downtime: waits.downtime)
         else { return nil }
         return AnswerNote(.but, "In \(kind.rawValue), \(worst): see rehearse clients.")
+    }
+
+    /// The libraries that need another setting to notice that a master has gone silent. Nil unless it is such an event,
+    /// and a failover ends it.
+    func note(onSilentMasterIn result: FaultResult) throws(Interrupted) -> AnswerNote? {
+        guard result.faults[0].isLasting, [.freeze, .loseWorker, .loseZone].contains(result.kind), !result.isDown,
+            result.runs.contains(where: \.outcome.promoted)
+        else { return nil }
+        return ClientWaitText.worst(try afterHang().slowWaits, downtime: result.downtime.p50.value / 1e9).map {
+            AnswerNote(.but, "If a master stops answering, \($0): see rehearse clients.")
+        }
     }
 
     /// Nil if the input has no CLIENT LIST.

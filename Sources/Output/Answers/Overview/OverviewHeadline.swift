@@ -54,7 +54,7 @@ struct OverviewHeadline {
         return failedRestart.map { StandingProblem(effect: Self.restartLead, cause: $0) }
     }
 
-    private static let restartLead: String = "a restarted server can't come back"
+    private static let restartLead: String = "a restarted server may not come back"
 
     private var failedRestart: String? {
         let reasons: [Absence.Reason] = [.livenessProbe, .startupProbe, .unnoticedExit, .awaitsName, .unreadableData]
@@ -181,7 +181,7 @@ struct OverviewHeadline {
         if let title = event.rescue?.title { return title.lowercasedFirst }
         // The dataset's size is unknown, and the event fails with the largest dataset that fits.
         if result.failureIfFull != nil {
-            return study.breakingPoints.first { $0.kind == event.kind }?.sizeClause ?? diagnosis.text
+            return study.breakingPoints.first { $0.kind == event.kind }?.sizeClause ?? diagnosis.ifFull
         }
         if diagnosis.kind == .failure || diagnosis.kind == .unfinished { return diagnosis.text }
         if let loss = result.lostKeysClause(in: state.model) { return "as accepted, \(loss)" }

@@ -150,7 +150,7 @@ struct OverviewReport {
         let worst: OverviewEvent? = study.events.first {
             [.down, .warn].contains($0.status) && accepted[$0.kind] == nil
         }
-        let closerLook: String? = worst.flatMap { followUps?.whatIf($0.kind) }
+        let closerLook: String? = (worst ?? study.events.first).flatMap { followUps?.whatIf($0.kind) }
         overview.next = overview.keepGreen ?? (overview.fixes.isEmpty ? closerLook : followUps?.patch)
         return overview
     }

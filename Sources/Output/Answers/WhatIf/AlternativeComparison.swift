@@ -68,7 +68,9 @@ struct AlternativeComparison {
     {
         var causes: [AnswerNote] = NFSWaits.notes(on: sides.new.loaded.model, comparedWith: sides.old.loaded.model)
         if let problem,
-            !cluster.eventsToExplain.prefix(1).contains(where: { $0.after.diagnosis?.text == problem.cause })
+            !cluster.eventsToExplain.prefix(1).contains(where: {
+                $0.after.diagnosis?.text.contains(problem.cause) == true
+            })
         {
             causes.insert(AnswerNote(.why, Phrase.sentence(problem.cause)), at: 0)
         }
@@ -81,8 +83,11 @@ struct AlternativeComparison {
         }
         let shownIDs: [String] =
             askedIDs.isEmpty ? cluster.changes.filter { $0.becomesUndecided != true }.map(\.id) : askedIDs
-        let clients: AnswerNote? = try ClientForecasts(results.report.study.assessment, named: gate.clients).note(
-            about: shownIDs)
+        let libraries = ClientForecasts(results.report.study.assessment, named: gate.clients)
+        var clients: AnswerNote? = try libraries.note(about: shownIDs)
+        if clients == nil, let event = results.onlyEvent {
+            clients = try libraries.note(onSilentMasterIn: event.result)
+        }
         let groups: [[AnswerNote]] = [
             causes, descriptions.notes, alternative.notes,
             cautions.compactMap(\.self).map { AnswerNote(.but, $0) }, [clients].compactMap(\.self),

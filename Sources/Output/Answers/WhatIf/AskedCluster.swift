@@ -40,7 +40,7 @@ struct AskedCluster {
     }
 
     /// Shows a verdict in a terminal while `search` looks for the fix.
-    func showing<Result>(_ verdict: @escaping () -> String, during search: () throws -> Result) rethrows -> Result {
+    func showing<Result>(_ verdict: @escaping () -> String, during search: () throws -> Result) throws -> Result {
         try options.study(total: nil) { _ in
             let lines = { Phrase.lines(of: verdict(), width: 78) + ["Looking for a fix ..."] }
             options.progressHost.show(.firstVerdicts(lines: lines, isSlow: false))

@@ -90,7 +90,8 @@ struct ChainReader {
         let laidOutModel = chain.reduce(loaded) { model, event in
             model.withLayout(forScenario: event.derived?.scenario ?? event.name)
         }
-        let model: SystemModel = combined.needsWrites ? laidOutModel.withWrites.model : laidOutModel.model
+        let needsWrites: Bool = combined.needsWrites || combined.events(in: loaded.model).contains(where: \.needsWrites)
+        let model: SystemModel = needsWrites ? laidOutModel.withWrites.model : laidOutModel.model
         if model.environment.load != loaded.model.environment.load {
             assume(
                 "each master takes \(Int(model.environment.load)) writes a second (writes=N sets the total)")
@@ -226,8 +227,9 @@ struct ChainReader {
     /// Records the choices that were made for the user.
     private mutating func recordAssumptions(_ event: AskedEvent, _ template: Scenario, victims: [String]) {
         if !victims.isEmpty {
+            let names: [String] = victims.map { $0 == SystemNames.nodeOfMaster ? "a master's worker" : $0 }
             let remark = state.situations.isKnown ? " (the riskiest)" : ""
-            assume("\(event.name) hits \(Phrase.list(victims))\(remark)")
+            assume("\(event.name) hits \(Phrase.list(names))\(remark)")
         }
         if let explanation = event.derived?.explanation { assume(explanation, isRoutine: event.derived != .loseVolume) }
         if case .stallDisk? = template.timeline.first?.action {

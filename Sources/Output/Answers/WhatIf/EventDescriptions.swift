@@ -29,7 +29,7 @@ struct EventDescriptions {
         return figure
     }
 
-    var assumptions: [String] { dependsOnEmptyDataset ? ["the dataset is empty (--set data=6GB)"] : [] }
+    var assumptions: [String] { dependsOnEmptyDataset ? ["the dataset is empty: add --set data=SIZE"] : [] }
 
     /// Without a failover, writes wait until a restarted master has loaded its data.
     private var dependsOnEmptyDataset: Bool {
@@ -68,6 +68,7 @@ struct EventDescriptions {
             default: "with a failover in \(fraction) of runs"
             }
         if !hasChange, cell.isDown != true, cell.value != 0 { cell.effect? += ", \(clause)" }
+        if events.count > 1, !hasChange { cell.brief? += ", \(clause)" }
         // Only several events need it here, because the headline has room for one.
         if events.count > 1 { cell.detail = [clause, cell.detail].compactMap(\.self).joined(separator: "; ") }
     }

@@ -110,13 +110,14 @@ private struct Adviser {
             // A fix that the user is trying has named this harm already.
             let advice: String? =
                 choices.count == 1 && question.changes.count == 1 && !hasSteps
-                    && !cluster.changes.contains { $0.verdict == .better }
+                    && cluster.figures?.contains { $0.verdict == .better && $0.kind != .tradeOff } != true
                 ? "Unless you need this change, \(choices[0].adviceToKeep)." : nil
             let other: DiffResult.Figure? =
                 alternative.description.events == [event.id] ? worse.dropFirst().first : event
             return NextStep(advice, other.map { ask(about: $0.id) })
         }
         guard !hasSteps, cluster.wearOff == nil else { return nil }
+        if let latency, latency.advice == nil, cluster.standing(of: latency) == .worse { return largerSizes }
         if let latency { return NextStep(latency.advice, alternative.command("capacity")) }
         if cluster.newFindings?.contains(where: { $0.severity != .note }) == true {
             return NextStep(nil, alternative.command("check"))

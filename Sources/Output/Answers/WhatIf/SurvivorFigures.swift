@@ -16,7 +16,7 @@ struct SurvivorFigures {
 
     init(_ event: WhatIfSide.Event?) {
         requests = event.flatMap { event in
-            let (median, run) = event.assessment.medianRun(of: event.result)
+            let (median, run) = event.assessment.medianRun(of: event.victim)
             guard var scenario = median.scenario, scenario.allowsCountOfRequests else { return nil }
             scenario.horizon += Self.timeAfterRecovery
             let simulation = ClusterSimulation(model: median.model, scenario: scenario, seed: median.seed)

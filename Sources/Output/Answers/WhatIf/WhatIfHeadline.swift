@@ -47,7 +47,8 @@ struct WhatIfHeadline {
             asked.isEmpty
             ? cluster.unknown?.isEmpty == false || !alternative.missing.isEmpty
             : cluster.unknown?.isEmpty == false || asked.contains { $0.after.isUndecided == true }
-        let doubt: String = isInDoubt && !mayNotFit ? ", as far as is known" : ""
+        let doubt: String =
+            isInDoubt && !mayNotFit && problem == nil && cluster.harmClause == nil ? ", as far as is known" : ""
         let lead: String = isProblemOld ? problem.map { "\($0.effect); " } ?? "" : ""
         // The label is empty if the question changes nothing, and only asks about today's cluster.
         guard label.isEmpty else { return "\(lead)with \(label), \(balance(of: cluster))\(doubt)" }
@@ -63,10 +64,12 @@ struct WhatIfHeadline {
 
     /// Sets the named event, or else the largest gain, against the worst harm.
     private func balance(of cluster: DiffResult.Cluster) -> String {
-        if let problem, !isProblemOld { return problem.effect }
+        if let problem, !isProblemOld {
+            return ([problem.effect] + cluster.askedEvents.prefix(1).map(Self.effect)).joined(separator: "; ")
+        }
         if cluster.askedEvents.count == 1, let event = cluster.askedEvents.first {
             let isSame: Bool = !event.differs && event.before.isDown == event.after.isDown
-            let answer: String = Self.effect(of: event)
+            let answer: String = Self.effect(of: event) + (event.hasLongerTail == true ? " with a longer tail" : "")
             guard let harm = harms(in: cluster, besides: event.id).first else {
                 return answer + (isSame ? ", much as before" : "")
             }

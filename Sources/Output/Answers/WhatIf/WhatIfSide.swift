@@ -32,7 +32,18 @@ struct WhatIfSide {
         var result: FaultResult { judged.result }
         var assessment: Assessment { judged.assessment }
 
-        fileprivate var shardsDown: Int {
+        /// The result that the event's other figures are taken from. If writes stay stopped for several victims, it is
+        /// the one that takes the most shards down.
+        var victim: FaultResult {
+            guard result.isDown else { return result }
+            return ([result] + judged.line.otherResults.filter(\.isDown)).max {
+                shardsDown(in: $0) < shardsDown(in: $1)
+            } ?? result
+        }
+
+        fileprivate var shardsDown: Int { shardsDown(in: victim) }
+
+        private func shardsDown(in result: FaultResult) -> Int {
             let (simulation, run) = assessment.medianRun(of: result)
             _ = simulation.replicate(run)
             return Int(simulation.shardCounts.map(\.unwritable).max() ?? 0)

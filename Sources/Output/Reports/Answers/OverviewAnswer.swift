@@ -30,7 +30,7 @@ struct OverviewAnswer {
             let after: YearSummary? = cluster.fixes.isEmpty ? nil : cluster.plan?.year
             return
                 "\(YearFormat.time(minutes: year.downtimeMinutes)) of downtime"
-                + (year.estimate == nil ? "" : " at default rates")
+                + year.conditionClause
                 + (after.map { ", or \(YearFormat.time(minutes: $0.downtimeMinutes)) with the plan." } ?? ".")
         }
         return [downtime, cluster.slo.map { "The SLO of \($0.sentence)" }].notes(.year)
@@ -59,8 +59,8 @@ struct OverviewAnswer {
         }
         guard !cluster.fixes.isEmpty else { return [] }
         let steps: [String] = cluster.fixes.map { "\($0.key ?? "\($0.id)"): \($0.brief ?? $0.title)." }
-        guard let plan = cluster.plan, plan.meetsGoal else { return steps.notes(.plan) }
-        return (steps + ["Then \(plan.aim)."]).notes(.plan)
+        let outcome: String? = cluster.plan.flatMap { $0.meetsGoal ? "Then \($0.aim)." : nil }
+        return steps.notes(.plan) + [outcome, patch.map(Self.whereFilesAre)].notes(.plan)
     }
 
     private var harms: [AnswerNote] {

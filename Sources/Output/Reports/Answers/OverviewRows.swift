@@ -62,6 +62,9 @@ struct OverviewRows {
                 clauses = [event.consequence ?? diagnosis.brief]
             }
         }
+        if !event.isHarmless, event.diagnosis?.ifFull != nil, !clauses.contains(event.consequence) {
+            clauses.append(event.consequence)
+        }
         let known: String = clauses.compactMap(\.self).joined(separator: "; ")
         let text: String = [known, event.subjectClause(beside: known) ?? ""].filter { !$0.isEmpty }.joined(
             separator: "; ")

@@ -20,6 +20,7 @@ struct RunAnswer {
     }
 
     private var headline: String {
+        if let outage = result.header.roles?.outage { return "\(result.model): \(outage.lowercasedFirst)" }
         let effect = EventEffect(result)
         if let network = result.network, effect.damage == nil {
             return "\(result.model): \(network.summary.lowercasedFirst)"
@@ -37,7 +38,7 @@ struct RunAnswer {
         // The fix is sought with fewer runs, which may miss a slow or a failed one.
         let isWithinLimit: Bool = (downtime.p99 ?? .infinity) <= (result.fix?.limit ?? 0) && result.harm == nil
         let lines: [String?] = [
-            result.header.roles?.outage, isWithinLimit ? result.fix?.reassurance : nil,
+            isWithinLimit ? result.fix?.reassurance : nil,
             settings.isEmpty ? runs : "\(runs) With \(settings.joined(separator: ", ")).",
             result.expectations?.summary, page.precisionText,
         ]
@@ -52,7 +53,7 @@ struct RunAnswer {
         return [
             ("writes stop", page.hasDowntime ? quantiles(of: downtime) : nil),
             (
-                "limit",
+                "default limit",
                 result.fix?.isNeeded == true && downtime.p50 != nil ? result.fix?.limit.map(Amounts.setting) : nil
             ),
             ("recovers within \(horizon)", outcomes.recovered.value == 1 ? nil : frequency(outcomes.recovered)),
@@ -113,7 +114,7 @@ struct RunAnswer {
             downtime.p50 != nil && result.network == nil && downtime.p99 != 0
             && result.probabilities.promoted.value != 1
         let isEmpty: Bool = mayWaitForLoading && RunCosts(result: result).emptyDataset != nil
-        return (isEmpty ? [AnswerNote(.assumed, "The dataset is empty (--set data=6GB).")] : [])
+        return (isEmpty ? [AnswerNote(.assumed, "The dataset is empty: add --set data=SIZE.")] : [])
             + (result.header.roles?.notes ?? [])
     }
 }

@@ -82,14 +82,14 @@ extension AnswerNote {
 extension Diagnosis {
     /// The cause of a named event, and the estimate behind it.
     var notes: [AnswerNote] {
-        let failover: [AnswerNote] = [noFailover.map { "No failover: \($0)." }].notes(.why)
-        let details: [[AnswerNote]] = [
-            [downtime.map { "Downtime: \($0)." }].notes(.why), kind == .failure ? failover : [],
-            [estimate.map { "Most of that time is an estimate: set \($0)." }].notes(.assumed),
-            [remains.map { "After the event, \($0)." }].notes(.but),
+        // A failure that is rare does not explain the usual downtime, so that gets a cause of its own.
+        let reasons: [String?] = [
+            Phrase.sentence(text), downtime.map { "Downtime: \($0)." }, noFailover.map { "No failover: \($0)." },
         ]
-        return [AnswerNote(.why, Phrase.sentence(text))] + (kind == .failure ? [] : failover)
-            + details.joined().map(\.routine)
+        let details: [AnswerNote] =
+            [estimate.map { "Most of that time is an estimate: set \($0)." }].notes(.assumed)
+            + [remains.map { "After the event, \($0)." }].notes(.but)
+        return reasons.notes(.why) + [ifFull.map(Phrase.sentence)].notes(.but) + details.map(\.routine)
     }
 }
 

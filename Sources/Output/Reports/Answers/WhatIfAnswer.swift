@@ -16,7 +16,7 @@ struct WhatIfAnswer {
         let figures = WhatIfRows(table: notes.table)
         let changes: String? = notes.changes.isEmpty ? nil : notes.changes.joined(separator: "; ") + "."
         let context: [String?] = [
-            notes.table.hasNoChange ? fix?.reassurance : nil, changes, SettingsLine.text(command: result.command),
+            clusters[0].wearOff == nil ? fix?.reassurance : nil, changes, SettingsLine.text(command: result.command),
             notes.usage,
         ]
         let parts: [[AnswerNote]] = [
@@ -95,13 +95,15 @@ struct WhatIfAnswer {
     }
 
     private static func causeOfGain(in cluster: DiffResult.Cluster) -> String? {
-        guard let event = cluster.eventsToExplain.first, event.verdict == .better, let before = event.before.diagnosis,
-            let after = event.after.diagnosis
+        let better: [Figure] = (cluster.figures ?? []).filter { $0.kind == .event && $0.verdict == .better }
+        guard let event = cluster.curedEvents.first ?? better.max(by: { $0.shift < $1.shift }),
+            let before = event.before.diagnosis
         else {
             let gain: Figure? = cluster.figures?.first { $0.verdict == .better && $0.kind == .load }
             return gain?.cause.map { "Without the change, \($0)." }
         }
         guard before.kind == .downtime else { return "Today \(event.id) fails: \(before.brief)." }
+        let after: Diagnosis = event.after.diagnosis ?? before
         guard before.cause == after.cause, before.isOutdone(by: after), let longest = before.stages.map(\.time).max()
         else {
             return "Today \(event.id) takes \(before.isOutdone(by: after) ? before.brief : before.text)."

@@ -26,7 +26,7 @@ struct WhatIfRows {
         // Of the events that change in the same way, the first gets its own row, and the others share one.
         let groups: [[Row]] = Dictionary(grouping: events, by: course).values.map {
             Array($0.dropFirst(asked.isEmpty ? 1 : 0))
-        }.filter { $0.count > 1 }
+        }.filter { $0.count > ($0.first.map(needsName) == true ? 2 : 1) }
         var rows: [ShortAnswer.Row] = []
         for row in shown {
             if let group = groups.first(where: { $0.contains { $0.first.id == row.first.id } }) {
@@ -58,7 +58,8 @@ struct WhatIfRows {
         case .event: false
         case .load:
             row.first.id != table.allRows.first { $0.first.kind == .load }?.first.id && !(row.differs && asked.isEmpty)
-        case .year: !row.isWorse || table.allRows.contains { $0.first.kind == .event && $0.isWorse }
+        case .year:
+            !row.isWorse && !(asked.isEmpty && row.first.id == DiffResult.YearFigure.Name.downtimeMinutes.rawValue)
         case .limit: !row.isWorse && !isAboutLoad
         case .resource:
             row.first.id != Figure.monthlyCostID
@@ -76,16 +77,23 @@ struct WhatIfRows {
     }
 
     private var shown: [Row] {
-        let rows: [Row] = table.allRows.filter(isShown)
+        let rows: [Row] = table.allRows.filter { isShown($0) || $0.first.id == nearestToChange }
         func rank(_ row: Row) -> (Int, Int, Double) {
             let figures: [Figure] = row.figures.compactMap(\.self)
             guard !asked.contains(row.first.id) else { return (2, 0, 0) }
-            let changes: [Double] = figures.map { abs(($0.after.value ?? 0) - ($0.before.value ?? 0)) }
+            let changes: [Double] = figures.map(\.shift)
             let changesRecovery: Bool = figures.contains { $0.magnitude > 1 }
             return (row.isWorse ? 1 : 0, changesRecovery ? 2 : isLarge(row) ? 1 : 0, changes.max() ?? 0)
         }
         var events: [Row] = rows.filter { $0.first.kind == .event }.sorted { rank($0) > rank($1) }
         return rows.map { $0.first.kind == .event ? events.removeFirst() : $0 }
+    }
+
+    /// If no event differs clearly, the one whose median moves most shows how small the effect is.
+    private var nearestToChange: String? {
+        let events: [Figure] = table.allRows.flatMap(\.figures).compactMap(\.self).filter { $0.kind == .event }
+        guard asked.isEmpty, !isAboutLoad, !events.contains(where: \.differs) else { return nil }
+        return events.filter { $0.shift > 0 }.max { $0.shift < $1.shift }?.id
     }
 
     private func isShown(_ row: Row) -> Bool {
@@ -97,7 +105,7 @@ struct WhatIfRows {
             if asked.contains(figure.id) || table.hasNoChange { return true }
             let changesRecovery: Bool = row.figures.contains { ($0?.magnitude ?? 0) > 1 }
             // One sentence names the events that only become undecided.
-            guard row.differs, changesRecovery || !row.standings.allSatisfy({ $0 == .undecided }) else { return false }
+            guard row.differs, changesRecovery || !row.onlyBecomesUndecided else { return false }
             return asked.isEmpty || isHarm || changesRecovery || row.figures.contains { $0?.hasLongerTail == true }
         case .load: return isAboutLoad && asked.isEmpty ? true : row.differs && (isHarm || isAboutLoad)
         case .year:
@@ -111,7 +119,9 @@ struct WhatIfRows {
         case .tradeOff:
             let occurs: Bool = cells.contains { $0.value != 0 }
             let isLoss: Bool = figure.id == Figure.lostWritesID
-            return row.differs || (!asked.isEmpty && occurs && (table.hasNoChange || isLoss))
+            // False failovers are only simulated if the change can affect them.
+            return row.differs || figure.id == Figure.falseFailoversID
+                || (!asked.isEmpty && occurs && (table.hasNoChange || isLoss))
         }
     }
 
@@ -123,12 +133,15 @@ struct WhatIfRows {
         }
         guard let median = cell.value, let tail = cell.tail, tail > 0 else { return nil }
         let fix: EventFix? = table.clusters[0].alternative?.fix
-        let limit: String? = fix?.isNeeded == true ? fix?.limit.map { "; the limit is \(Amounts.setting($0))" } : nil
+        let limit: String? =
+            fix?.isNeeded == true ? fix?.limit.map { "; the default limit is \(Amounts.setting($0))" } : nil
         let times: String = "\(EventEffect.time(median)), and up to \(EventEffect.time(tail))"
         return ShortAnswer.Row(cells: ["writes stop", times + (limit ?? "")])
     }
 
     /// Only events that merely get faster lose their names.
+    private func needsName(_ row: Row) -> Bool { row.isWorse || isLarge(row) || row.first.hasLongerTail == true }
+
     private func merged(_ rows: [Row]) -> ShortAnswer.Row {
         let ranges: [String] = table.names.indices.map { column in
             let first: Figure.Cell? = table.cells(of: rows[0])[column]
@@ -141,6 +154,6 @@ struct WhatIfRows {
         let ids: String = rows.map(\.first.id).joined(separator: ", ")
         return ShortAnswer.Row(
             label: label(of: rows[0]), cells: [Phrase.count(rows.count, "other event")] + ranges,
-            remark: rows[0].isWorse || isLarge(rows[0]) || rows[0].first.hasLongerTail == true ? ids : nil)
+            remark: needsName(rows[0]) ? ids : nil)
     }
 }

@@ -15,6 +15,7 @@ struct ComparisonTable {
         let standings: [DiffResult.Cluster.Standing?]
 
         var differs: Bool { figures.contains { $0?.differs == true } }
+        var onlyBecomesUndecided: Bool { Set(standings.compactMap(\.self)) == [.undecided] }
         var isWorse: Bool { standings.contains(.worse) }
     }
 
@@ -49,7 +50,7 @@ struct ComparisonTable {
     var mainRows: [Row] {
         allRows.filter { row in
             switch row.first.kind {
-            case .event: row.differs || isNarrowed || hasNoChange
+            case .event: row.differs || hasNoChange || clusters[0].alternative?.events.contains(row.first.id) == true
             case .year: row.differs || row.first.id == DiffResult.YearFigure.Name.downtimeMinutes.rawValue
             case .limit where row.first.id == Figure.firstLimitID: row.differs || !isNarrowed
             case .limit: isDiff || row.figures.contains { $0?.verdict != nil }

@@ -17,10 +17,7 @@ extension ClusterOverview {
 
     /// The libraries that fare worst. Nil if none is slow, and the library of every connection is known.
     var applicationLine: String? {
-        let afterHang: [ClientWaitText.Wait] = applications.filter { $0.cure != nil }.map {
-            ($0.client, $0.back.p50.map { $0 / 1000 })
-        }
-        let worst: String? = ClientWaitText.worst((restartWaits?.pairs ?? []) + afterHang, downtime: 0)
+        let worst: String? = ClientWaitText.worst((restartWaits?.pairs ?? []) + applications.slowWaits, downtime: 0)
         let isIncomplete = connections.map { $0.unidentified > 0 || !$0.withoutModel.isEmpty } ?? false
         guard let worst else { return isIncomplete ? connectionNote : nil }
         return [connectionNote, "Today, \(worst): see rehearse clients."].compactMap(\.self).joined(separator: " ")

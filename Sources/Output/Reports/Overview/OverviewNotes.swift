@@ -220,11 +220,15 @@ extension YearSummary {
 
     var availability: Double { 1 - downtimeMinutes / Self.minutesPerYear }
 
+    private var assumesOneZone: Bool { estimate == "environment.rates.zoneFailure" && zoneExposure == nil }
+
+    var conditionClause: String {
+        guard estimate != nil else { return "" }
+        return " at default rates" + (assumesOneZone ? ", if all servers without a known zone share one" : "")
+    }
+
     var estimateClause: String {
-        guard let estimate else { return "" }
-        if estimate == "environment.rates.zoneFailure", zoneExposure == nil {
-            return " at default rates, if all servers without a known zone share one"
-        }
-        return " at default rates, mainly \(estimate)"
+        guard let estimate, !assumesOneZone else { return conditionClause }
+        return "\(conditionClause), mainly \(estimate)"
     }
 }

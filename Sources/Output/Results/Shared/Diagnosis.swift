@@ -1,3 +1,5 @@
+import Wording
+
 /// Why an event fails, or where its downtime goes. Every command shows this value for the same event.
 package struct Diagnosis: Codable, Sendable {
     package enum Kind: String, CaseIterable, Codable, Sendable { case failure, unfinished, downtime, harmless }
@@ -39,6 +41,8 @@ package struct Diagnosis: Codable, Sendable {
     @OmittedIfNil package var remains: String?
     /// The key of `--set` for the estimate from which most of the downtime comes, if there is one.
     @OmittedIfNil package var estimate: String?
+    /// The cause of a worse result with as much data as fits, as a clause, if the size of the dataset is unknown.
+    @OmittedIfNil package var ifFull: String?
     /// The way to repair the damage by hand, in sentences.
     @OmittedIfNil package var repair: String?
 
@@ -54,6 +58,7 @@ package struct Diagnosis: Codable, Sendable {
         let sentences: [String?] = [
             text, downtime.map { "Downtime: \($0)" }, noFailover.map { "No failover: \($0)" },
             remains.map { "Afterwards, \($0)" },
+            ifFull?.capitalizedFirst,
             estimate.map { "Most of that time is an estimate: set \($0)" },
         ]
         return sentences.compactMap(\.self).joined(separator: ". ") + "."

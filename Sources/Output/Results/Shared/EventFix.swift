@@ -12,16 +12,21 @@ package struct EventFix: Codable, Sendable {
         @OmittedIfNil package var downtime: Double?
         /// The IDs of the events and other figures that get worse; omitted unless it was a finalist.
         @OmittedIfNil package var harms: [String]?
+        /// Whether one of those events is not survived.
+        package var hasFatalHarm: Bool
         /// A rank for its effort and its price; lower is cheaper.
         package var cost: Int
 
-        package init(words: [String], recovers: Bool, meetsLimit: Bool, downtime: Double?, harms: [String]?, cost: Int)
-        {
+        package init(
+            words: [String], recovers: Bool, meetsLimit: Bool, downtime: Double?, harms: [String]?, hasFatalHarm: Bool,
+            cost: Int
+        ) {
             self.words = words
             self.recovers = recovers
             self.meetsLimit = meetsLimit
             self.downtime = downtime
             self.harms = harms
+            self.hasFatalHarm = hasFatalHarm
             self.cost = cost
         }
     }

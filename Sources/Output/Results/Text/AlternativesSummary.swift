@@ -34,11 +34,11 @@ extension DiffResult.Cluster {
         (figures ?? []).filter { alternative?.events.contains($0.id) == true }
     }
 
-    /// The events that are DOWN only without the change.
+    /// The events that are DOWN only without the change, the quickest recovery first.
     package var curedEvents: [DiffResult.Figure] {
         (figures ?? []).filter {
             $0.kind == .event && $0.verdict == .better && $0.before.isDown == true && $0.after.isDown != true
-        }
+        }.sorted { ($0.after.tail ?? .infinity) < ($1.after.tail ?? .infinity) }
     }
 
     /// Nil unless the change cures the loss of a worker or zone, and that does not last.
@@ -65,6 +65,12 @@ extension DiffResult.Figure {
         if (before.isDown == true) != (after.isDown == true) { return 2 }
         guard let old = before.value, let new = after.value else { return 1 }
         return abs(new - old) / max(abs(old), abs(new), .leastNormalMagnitude)
+    }
+
+    /// The distance between the two values; 0 if a side has none.
+    package var shift: Double {
+        guard let old = before.value, let new = after.value else { return 0 }
+        return abs(new - old)
     }
 
     package func resting(on estimate: String?) -> Self {
@@ -105,7 +111,21 @@ extension [DiffResult.Cluster] {
             }
             return "with \(labels), \(harm)"
         }
-        return "\(self[0].name): \(clauses.joined(separator: "; "))."
+        let example: [String] = clauses.count == 1 ? [largestChange].compactMap(\.self) : []
+        return "\(self[0].name): \((clauses + example).joined(separator: "; "))."
+    }
+
+    /// The downtimes of the event in question, or else of the one that changes most; nil if they fit no headline.
+    private var largestChange: String? {
+        let asked: [DiffResult.Figure] = flatMap(\.askedEvents)
+        let events = (asked.isEmpty ? flatMap { $0.figures ?? [] } : asked).filter { $0.kind == .event && $0.differs }
+        guard count <= 3, let event = events.max(by: { $0.shift < $1.shift }), let today = event.before.value else {
+            return nil
+        }
+        let times: [Double] = compactMap { $0.figures?.first { $0.id == event.id }?.after.value }
+        guard times.count == count else { return nil }
+        let list: String = Phrase.list(times.map { EventEffect.time($0) }, "or")
+        return "\(event.id) stops writes for \(list) (\(EventEffect.time(today)) today)"
     }
 
     private static func effect(of cluster: DiffResult.Cluster) -> AlternativeEffect {

@@ -1,4 +1,4 @@
-import Wording
+package import Wording
 
 /// The worst effect of an event, for the headlines of `what-if` and `run`.
 package struct EventEffect {
@@ -38,6 +38,7 @@ package struct EventEffect {
 
     /// Times below 10 s get a decimal, so that small differences show.
     package static func time(_ milliseconds: Double?) -> String {
+        if let milliseconds, (1..<50).contains(milliseconds) { return "<0.1 s" }
         // Values outside this range would be rounded to 0.0 s, or to 10.0 s and more.
         guard let milliseconds, (50..<9950).contains(milliseconds) else {
             return ClusterOverview.Event.time(milliseconds)
@@ -98,5 +99,12 @@ extension RoleDrift {
         lasting.count > 0
             ? AnswerNote(.but, "After the event, losing a \(loss == "lose-zone" ? "zone" : "worker") can be fatal.")
             : nil
+    }
+}
+
+extension [ClusterOverview.Application] {
+    /// The median waits of the libraries that need another setting.
+    package var slowWaits: [ClientWaitText.Wait] {
+        filter { $0.cure != nil }.map { ($0.client, $0.back.p50.map { $0 / 1000 }) }
     }
 }

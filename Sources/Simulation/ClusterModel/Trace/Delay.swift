@@ -83,7 +83,7 @@ struct DelayLedger {
         if var entry = current, time > since {
             entry.delay.time = time - since
             if let index = open.firstIndex(where: { $0.part == entry.part && $0.delay.isLike(entry.delay) }) {
-                open[index].delay.time += entry.delay.time
+                open[index].delay.add(entry.delay)
             } else {
                 open.append(entry)
             }
@@ -103,7 +103,7 @@ struct DelayLedger {
                 delay.hindrance = nil
             }
             if let index = totals.firstIndex(where: delay.isLike) {
-                totals[index].time += delay.time
+                totals[index].add(delay)
             } else {
                 totals.append(delay)
             }
@@ -113,6 +113,12 @@ struct DelayLedger {
 }
 
 extension Delay {
+    /// Masters drop out one by one, so the hindrance that lasts longer names them.
+    fileprivate mutating func add(_ other: Delay) {
+        if other.time > time, hindrance?.kind.lacksVoters == true { hindrance = other.hindrance }
+        time += other.time
+    }
+
     fileprivate func isLike(_ other: Delay) -> Bool {
         reason == other.reason && hindrance?.kind == other.hindrance?.kind
     }
