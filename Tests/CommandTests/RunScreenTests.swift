@@ -48,7 +48,18 @@ struct RunScreenTests {
     @Test func aStepOfThePlanIsNotSimulated() throws {
         let text = try run("drain", "--with", "pdb")
         #expect(text.contains("These figures are for today's cluster") && !text.contains("in turn"), "\(text)")
-        #expect(text.contains("rehearse what-if \(Tool.twoNodes) pdb drain "))
+        #expect(text.contains("Next rehearse what-if \(Tool.twoNodes) pdb "))
+    }
+
+    @Test func aForcedStepIsKeptOrReported() throws {
+        let text: String = try run("delete-master", "--with", "failback,aof")
+        #expect(text.contains(/Next .* failback/) && text.contains("The step aof is left out"), "\(text)")
+    }
+
+    @Test func aRestrictedSearchSaysSo() throws {
+        let scratch = try Scratch()
+        let text: String = try run("lose-nfs", "--patch", scratch.url.appending(path: "fix").path)
+        #expect(text.contains("No allowed step helps"), "\(text)")
     }
 
     @Test func aLongFaultEnds() throws {

@@ -33,7 +33,9 @@ struct DashboardTests {
     func verdicts() throws {
         let files = try Samples.allPinned()
         #expect(files.count > 20)
-        for file in files { #expect((10...150).contains(try dashboard(file.result).verdict.count), "\(file.name)") }
+        for file in files {
+            #expect((2...30).contains(try dashboard(file.result).verdict.split(separator: " ").count), "\(file.name)")
+        }
     }
 
     @Test(

@@ -38,7 +38,7 @@ struct FixCandidates {
         guard event.hitsPlaces else { return [] }
         let spreads: [Fix] =
             kinds.contains(.loseZone)
-            ? [steps(.zoneSpread), [.setting(.threeZones)], steps(.anotherReplica)]
+            ? [steps(.zoneSpread), steps(.hostnameSpread), [.setting(.threeZones)], steps(.anotherReplica)]
             : [
                 steps(.shardSpread), steps(.requiredAntiAffinity), steps(.hostnameSpread), steps(.anotherWorker),
                 [.setting(.anotherWorker)], steps(.workerPerPod),

@@ -14,7 +14,7 @@ package struct BestChange: Sendable {
     /// Set if the change was simulated on the question's own scenario.
     package var example: Example?
 
-    /// The scenario with the change applied: the run with the median downtime.
+    /// The scenario with the change applied: a run that shows the cause of the remaining downtime.
     package struct Example: Sendable {
         package let model: SystemModel
         package let scenario: Scenario

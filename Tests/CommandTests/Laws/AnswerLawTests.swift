@@ -45,6 +45,11 @@ struct AnswerLawTests {
             }
         }
         for line in tally.summary { print("measured: \(line)") }
+        if try seeds().count >= 3 { #expect(tally.uncheckedLaws.isEmpty) }
+        // The share varies too much between clusters to judge it from a few.
+        if try seeds().count >= 50 {
+            #expect(10 * tally.screens.count { $0.wordCount > $0.wordLimit } <= tally.screens.count)
+        }
     }
 
     @Test func questionsAboutTheReferenceBreakNoLaw() throws {

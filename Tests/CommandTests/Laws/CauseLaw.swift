@@ -15,7 +15,7 @@ struct CauseLaw {
         // `--set` takes no steps of the plan.
         guard changes.allSatisfy({ $0.contains("=") }) else { return tally.skip("after a step") }
         guard let words = spellings.first(where: { !traces($0, run: 0).isEmpty }) else {
-            return tally.skip("no timeline")
+            return tally.expect(false, .causeIsTrue, "\(claim.id) has no timeline")
         }
         var causes: Set<String> = diagnosis.kind == .failure ? [diagnosis.cause] : []
         if diagnosis.noFailover?.contains("no quorum") == true { causes.insert("noQuorum") }
@@ -54,6 +54,11 @@ struct CauseLaw {
         for match in text.matches(of: /(\S+\d) runs (\d) of (?:the )?\d masters/) {
             let count: Int = servers.count { $0.role == .master && $0.machine == String(match.1) }
             tally.expect(count == Int(match.2), .causeIsTrue, "\(claim.id): \"\(match.0)\", but it runs \(count)")
+        }
+        for match in text.matches(of: /(\S+\d) runs most of the masters/) {
+            let places: [String?] = servers.filter { $0.role == .master }.map(\.machine)
+            tally.expect(
+                2 * places.count { $0 == String(match.1) } > places.count, .causeIsTrue, "\(match.0): \(places)")
         }
         for match in text.matches(of: /(\S+\d) runs (?:the master )?(\S+) and (?:its only|all its) replica/) {
             let shard: Int? = servers.first { $0.name == match.2 }?.shard

@@ -54,7 +54,6 @@ struct FixLaws {
         tally.expect(
             added.isSubset(of: named), .fixIsHonest,
             "\(fix.words) makes \(added.sorted()) worse, but names \(named)")
-        guard !question.isList else { return }
         tally.expect(named.allSatisfy(screen.mentions), .fixIsHonest, "the screen omits some harm of \(named)")
         guard question.changes.isEmpty, !session.hasDefaultRuns else { return }
         tally.expect(
@@ -70,7 +69,7 @@ struct FixLaws {
         guard let exposure = all.exposure(to: question.event[0]), exposure > 0.08 else { return }
         let isStated: Bool = fix.exposure?.isWithin(0, or: 0.1, of: exposure) ?? false
         tally.expect(
-            isStated && (question.isList || screen.mentions("of the year")), .fixIsHonest,
+            isStated && screen.mentions("of the year"), .fixIsHonest,
             "\(fix.words) wears off for \(Int(100 * exposure)) % of the year, but states \(fix.exposure ?? 0)")
     }
 
@@ -111,15 +110,23 @@ struct FixLaws {
         tally.expect(better.isEmpty, .fixIsHonest, "\(chosen) is chosen over \(better)")
     }
 
-    /// Neither a candidate nor the overview's plan cures an event for which no fix is offered.
+    /// If no fix is offered, no candidate cures the event, and neither does the plan or the fix of a smaller event.
     private func checkThatNoneIsWithheld() throws {
         if fix.isNeeded == true, question.changes.isEmpty,
             let event = try session.overview().result.clusters[0].events.first(where: { [$0.id] == question.event })
         {
             tally.expect(event.fix?.status != .ok, .fixIsHonest, "no fix is offered, but the plan cures \(event.id)")
         }
+        if fix.isNeeded == true, question.changes.isEmpty, question.event == ["lose-zone"],
+            side.askedEvent?.after.isDown == true,
+            let other = try session.whatIf(["lose-worker"]).result.clusters[0].alternative?.fix, other.isOffered
+        {
+            let fixed: DiffResult.Cluster = try session.whatIf(other.words + question.event).result.clusters[0]
+            tally.expect(
+                fixed.askedEvent?.after.isDown == true, .fixIsHonest, "no fix is offered, but \(other.words) cures it")
+        }
         guard let tried = fix.tried, (side.askedEvent?.after.value ?? .infinity) > 1.5 * limit + 1000 else { return }
-        let cures: [EventFix.Trial] = tried.filter { $0.recovers && $0.meetsLimit && $0.harms == [] }
+        let cures: [EventFix.Trial] = tried.filter { $0.recovers && $0.meetsLimit && $0.harms?.isEmpty != false }
         tally.expect(cures.isEmpty, .fixIsHonest, "no fix is offered, although \(cures.map(\.words)) would do")
     }
 }

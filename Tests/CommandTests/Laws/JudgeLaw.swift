@@ -84,6 +84,7 @@ struct JudgeLaw {
         guard !session.hasDefaultRuns else { return }
         let gate: [String] = ["--fail-on", "lose-worker,kill-master,drain,restart-all", "--no-advice"]
         let answer: LawAnswer<OverviewResult> = try session.ask(["overview", session.path] + gate + session.runs)
+        tally.expect(answer.result.gate != nil, .oneJudge, "the gate is missing")
         for condition in answer.result.gate?.conditions ?? [] {
             guard let event = overview.events.first(where: { $0.id == condition.id }) else { continue }
             let isTooLenient: Bool = event.status == .down && condition.verdict == .passed

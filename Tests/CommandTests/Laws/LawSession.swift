@@ -97,7 +97,7 @@ final class LawSession {
             guard side.alternative?.obstacle == nil else { continue }
             let changes: [String] = question.isList ? side.alternative?.label.spacedWords ?? [] : question.changes
             let single = LawQuestion(changes: changes, event: question.event)
-            ScreenLaw(screen: screen, tally: tally).check(side, asked: single)
+            ScreenLaw(screen: screen, tally: tally).check(side, asked: single, isOnlySide: !question.isList)
             FigureLaw(session: self).check(side)
             try JudgeLaw(session: self).compareWithOverview(side)
             guard let figure = side.askedEvent else { continue }

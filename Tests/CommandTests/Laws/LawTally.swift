@@ -54,6 +54,8 @@ final class LawTally {
     /// Counts a cause that could not be checked.
     func skip(_ reason: String) { skippedCauses[reason, default: 0] += 1 }
 
+    var uncheckedLaws: [Law] { Law.allCases.filter { checked[$0] == nil } }
+
     var summary: [String] {
         var lines: [String] = ["\(questions) questions, of which \(Set(broken.values.joined()).count) break a law"]
         lines += Law.allCases.map { "\($0.rawValue): \(broken[$0]?.count ?? 0) of \(checked[$0]?.count ?? 0) fail" }

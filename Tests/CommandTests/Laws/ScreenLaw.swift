@@ -82,7 +82,7 @@ struct ScreenLaw {
         }
     }
 
-    func check(_ side: DiffResult.Cluster, asked question: LawQuestion) {
+    func check(_ side: DiffResult.Cluster, asked question: LawQuestion, isOnlySide: Bool = true) {
         let figures: [DiffResult.Figure] = side.figures ?? []
         if let row = figures.first(where: { $0.after.text.contains("overloaded") }) {
             expect("overloaded", "not fit", because: "\(row.id) is overloaded")
@@ -92,8 +92,9 @@ struct ScreenLaw {
             guard !side.eventRows.contains(where: { $0.id == change.id }) else { continue }
             expect(change.id, because: "\(change.id) stops recovering")
         }
-        if !question.isList, let diagnosis = side.askedEvent?.after.diagnosis {
-            for case let clause? in [diagnosis.text, diagnosis.downtime, diagnosis.ifFull] {
+        if isOnlySide, let diagnosis = side.askedEvent?.after.diagnosis {
+            let isLong: Bool = diagnosis.stages.map(\.time).reduce(0, +) >= 5000
+            for case let clause? in [diagnosis.text, isLong ? diagnosis.downtime : nil, diagnosis.ifFull] {
                 expect(clause, because: "it is a cause")
             }
         }
@@ -101,7 +102,7 @@ struct ScreenLaw {
             expect("stuck", because: "clients get stuck")
         }
         let effects: [(setting: String, figure: String, phrase: String)] = [
-            ("timeout=", "falseFailovers", "false failover"), ("traffic=", "busiestThread", "load"),
+            ("timeout=", "falseFailovers", "false failover"), ("traffic=", "busiestThread", "load of"),
             ("cluster-require-full-coverage=", "shardsDown", "shard"),
         ]
         for effect in effects where question.changes.contains(where: { $0.hasPrefix(effect.setting) }) {

@@ -7,6 +7,7 @@ import SystemModel
 struct FailbackProposal {
     private let files: FileChange
     private let steps: [Step]
+    private var isUpdate: Bool = false
     private var settings: [String] = []
     private var condition: String = "It acts once the cluster has been stable for 30 min."
 
@@ -18,6 +19,7 @@ struct FailbackProposal {
         guard model.shape.isReplicated, state.allowsFailback else { return nil }
         if let job = model.environment.operations.failback {
             guard !job.reassignsReplicas, model.allowsReassignment else { return nil }
+            isUpdate = true
             title = "Update the failback job, so that it also keeps the servers of each shard apart"
         }
         if model.allowsReassignment {
@@ -41,7 +43,6 @@ struct FailbackProposal {
             return
         }
         let manifests = FailbackManifests(model, deployment)
-        let isUpdate = model.environment.operations.failback != nil
         files = FileChange((isUpdate ? [manifests.cronJob] : manifests.objects).map(FileChange.Edit.object))
         steps = manifests.manualSteps
     }
@@ -49,6 +50,7 @@ struct FailbackProposal {
     var proposal: Proposal {
         var proposal = Proposal(kind: .failback, title: title, files: files, steps: steps, condition: condition)
         proposal.settings = settings
+        proposal.isUpdate = isUpdate
         return proposal
     }
 }

@@ -29,7 +29,9 @@ extension Proposals {
             title += " (replaces your edits)"
             conditions.append("Your script differs from Rehearse's, so repeat your edits in the new one.")
         }
-        return hook(title: title, conditions: conditions)
+        var update: Proposal = hook(title: title, conditions: conditions)
+        update.isUpdate = true
+        return update
     }
 
     private func hook(title: String, conditions: [String]) -> Proposal {

@@ -33,6 +33,8 @@ package struct Proposal: Sendable {
     package var settings: [String] = []
     /// It replaces the pods that a paused rollout has left.
     package var finishesRollout: Bool = false
+    /// It replaces an older version of a hook or a job.
+    var isUpdate: Bool = false
     /// The new size of the data volumes, if `filesAfterSteps` raises it.
     package var volumeBytes: Int?
     /// The servers' names in `layout`; nil if they are not renumbered.
@@ -58,7 +60,7 @@ package struct Proposal: Sendable {
     /// A shorter title for a screen; nil if the title has no detail to leave out.
     package var brief: String? {
         // The title of an update says what is wrong with the user's version.
-        guard !title.hasPrefix("Update") else { return nil }
+        guard !isUpdate else { return nil }
         return switch kind {
         case .handOver: "Fail over in a preStop hook"
         case .dataBeforeNext: "Make readiness wait for the sync"

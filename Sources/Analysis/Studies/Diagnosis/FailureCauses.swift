@@ -105,8 +105,9 @@ extension CauseReader {
             cause.text = "\(placeThatRuns(workers).map { "\($0) \(masters)" } ?? away), so no quorum is left"
             if shardCount == 1 { cause.text = "\(master) is the only master, so none is left to elect a replica" }
         case .quorumCutOff:
-            let masters: String = "\(servers.count) of \(shardCount) masters"
-            let majority: String = placeThatRuns(workers).map { "\($0) \(masters)" } ?? "\(masters) are cut off"
+            // Their number grows during the cut, as that side replaces the masters that it can't reach.
+            let majority: String =
+                placeThatRuns(workers).map { "\($0) most of the masters" } ?? "most masters are cut off"
             cause.text = "\(majority), so the clients' side has too few to elect a replica"
         case .shardDown:
             let shard: String = "\(master) and \(replicas.count == 1 ? "its only replica" : "all its replicas")"

@@ -98,9 +98,13 @@ package struct OverviewStudy: Sendable {
     }
 
     /// Finds the operator's action for each event whose downtime does not end by itself.
-    package mutating func findInterventions() throws(Interrupted) {
+    ///
+    /// - Parameter kinds: the events whose action will be shown. A lasting fault is always examined, because an action
+    ///   decides whether writes stop "until you act" or "until it's back".
+    package mutating func findInterventions(for kinds: [FaultKind] = FaultKind.allCases) throws(Interrupted) {
         let rescues = try assessment.effort.concurrently(events) { [self] event -> Intervention? in
             let result = event.result
+            guard kinds.contains(event.kind) || event.isLasting else { return nil }
             let drainsEveryWorker = event.kind.evictsPods && event.kind.visitsEveryPod
             guard result.isDown, !result.hangs, result.resyncFailure == nil, !drainsEveryWorker else { return nil }
             return try EventRecovery(assessment: assessment).intervention(for: event)

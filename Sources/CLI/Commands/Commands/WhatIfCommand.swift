@@ -140,6 +140,7 @@ struct WhatIfCommand: ParsableCommand {
             failOn: [failOn].compactMap(\.self), accept: accept, policy: policy, clients: libraries.presets
         ).forEndStates
         survey.isStrict = strict
+        survey.isBrief = options.output.output.format == .table && options.output.reporting.file == nil
         survey.arguments = arguments
         survey.makesPlan = patch.folder != nil
         defer { work.report(studyOptions) }

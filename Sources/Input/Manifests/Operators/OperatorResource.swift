@@ -166,6 +166,15 @@ extension ManifestFields {
         notes.warn(Diagnostic(at: value.location, "\(path).\(key)", why, instead: instead).advisory)
     }
 
+    func warnOfPriorityClass() {
+        guard let value = value("priorityClassName") else { return }
+        notes.warn(
+            Diagnostic(
+                at: value.location, "\(path).priorityClassName",
+                "priority classes are not read, so the pods have priority 0",
+                instead: "expect them to be evicted and preempted in a different order"))
+    }
+
     /// Finishes reading a part of a custom resource. An unknown field may come from another operator version and change
     /// the pods, so each gets a warning.
     func finishResource() {

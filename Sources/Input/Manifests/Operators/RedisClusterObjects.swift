@@ -102,9 +102,7 @@ struct RedisClusterObjects {
     private func warnOfIgnoredFields() {
         spec.warn(
             of: "resources", "the operator does not read it", instead: "move it to spec.kubernetesConfig.resources")
-        spec.warn(
-            of: "priorityClassName", "priority classes are not read, so the pods have priority 0",
-            instead: "expect them to be evicted and preempted in a different order")
+        spec.warnOfPriorityClass()
         // internal/webhook/pod_webhook.go, Handle.
         guard resource.annotation(Self.webhookAnnotation) == "true" else { return }
         spec.notes.warn(

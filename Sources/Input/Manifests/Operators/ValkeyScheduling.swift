@@ -55,9 +55,7 @@ struct ValkeyScheduling {
             pinnedZones = pinning.elements("zones")
             pinning.finishResource()
         }
-        fields.warn(
-            of: "priorityClassName", "priority classes are not read, so the pods have priority 0",
-            instead: "expect them to be evicted and preempted in a different order")
+        fields.warnOfPriorityClass()
         for part in [node, zone, fields] { part?.finishResource() }
         refuseConflicts(fields)
     }

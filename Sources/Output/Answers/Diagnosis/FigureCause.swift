@@ -66,7 +66,7 @@ struct FigureCause {
             switch loss.reason {
             case .notReplicated: "\(master) accepts writes that don't reach the replica that replaces it"
             case .afterFailover: "\(master) still accepts writes after a replica has replaced it, and then drops them"
-            case .notOnDisk: "\(master) restarts from files that lack its last writes, and its replicas follow it"
+            case .notOnDisk: "\(master) restarts without the writes that it had not saved, and its replicas follow it"
             }
         let frequency: String =
             2 * losses.count < outcomes.count ? "in \(losses.count) of \(outcomes.count) runs, " : ""

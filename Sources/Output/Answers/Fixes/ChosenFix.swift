@@ -21,9 +21,9 @@ struct ChosenFix {
     private let costs: [DiffResult.Figure]
 
     /// Nil for a cluster that is so large that a search would take minutes.
-    init?(for event: JudgedEvent, in lab: QuestionLab, required: [FixChange] = []) throws(Interrupted) {
-        guard !SampleSize(event.state.model).isHuge || !event.needsFix || !required.isEmpty else { return nil }
-        let chooser = try FixChooser(for: event, in: lab, required: required)
+    init?(for event: JudgedEvent, in lab: QuestionLab) throws(Interrupted) {
+        guard !SampleSize(event.state.model).isHuge || !event.needsFix || !lab.required.isEmpty else { return nil }
+        let chooser = try FixChooser(for: event, in: lab, required: lab.required)
         self.event = event
         self.lab = lab
         best = chooser.best
@@ -53,8 +53,10 @@ struct ChosenFix {
             let limit: String = Phrase.setting(event.limit)
             return event.result.downtime.p99.value <= event.limit
                 ? "The event needs no fix: its default limit is \(limit)."
-                : "The event needs no fix, although it takes over \(limit): \(event.result.kind.unavoidableDelay)."
+                : "The event needs no fix, although its slowest runs take over \(limit): "
+                    + "\(event.result.kind.unavoidableDelay)."
         }
+        if lab.hasExcludedParts { return "No allowed step helps. Without --patch and --skip, more changes are tried." }
         if event.waitsForFault {
             return "No change that Rehearse tried helps. Writes wait for the fault to end, so alert on it."
         }
@@ -112,7 +114,7 @@ struct ChosenFix {
         guard let comparison = trial.cluster.comparison else { return nil }
         // A quicker failover lasts, but a safe placement may not.
         let cured: [FaultKind] =
-            event.recovers && !trial.changes.contains(.step(.failback)) ? [] : event.result.faults[0].kinds
+            trial.changes.contains(.step(.failback)) || trial.changes.buys ? event.result.faults[0].kinds : []
         return WearOff(in: comparison.year ?? [], afterCuring: cured.map(\.rawValue)) ?? comparison.wearOff
     }
 

@@ -39,6 +39,10 @@ final class QuestionLab: FixLab {
     let change: UsersChange?
     /// Whether a fix may have this part.
     var allows: (FixChange) -> Bool = { _ in true }
+    /// The parts that the user insists on.
+    var required: [FixChange] = []
+    /// Some candidate had a part that is not allowed.
+    private(set) var hasExcludedParts: Bool = false
     /// It has the runs of the cluster without a fix.
     private let unfixed: Assessment
     private var unfixedResults: WhatIfSide.Results?
@@ -69,6 +73,7 @@ final class QuestionLab: FixLab {
 
     func apply(_ changes: [FixChange]) throws(Interrupted) -> (cluster: Cluster, changes: [FixChange])? {
         let wanted: [FixChange] = changes.filter(allows).map(respectingQuestion)
+        if wanted.count < changes.count { hasExcludedParts = true }
         let fixed: WhatIfQuestion = question.applying(wanted)
         let built: AlternativeCluster? = try? alternative(for: fixed)
         if unfixed.effort.isInterrupted { throw Interrupted() }
@@ -88,7 +93,9 @@ final class QuestionLab: FixLab {
         let assessment: Assessment = asked.assessment(of: built.loaded, sharingRunsWith: shared)
         // The failback job keeps safe roles safe, and can do nothing for others.
         let failback = FixChange.step(.failback)
-        if effective.contains(failback), effective.count > 1, assessment.state.verdict(of: .loseWorker).harm != nil {
+        if effective.contains(failback), !required.contains(failback), effective.count > 1,
+            assessment.state.verdict(of: .loseWorker).harm != nil
+        {
             return try apply(effective.filter { $0 != failback })
         }
         return (Cluster(built, WhatIfSide(built.loaded, fixed), assessment), effective)
@@ -154,6 +161,6 @@ final class QuestionLab: FixLab {
 }
 
 extension DiffResult.Cluster {
-    /// The rows that keep `--fail-on worse` from passing.
+    /// The rows that get worse, or become undecided.
     var regressions: [DiffResult.Figure] { (figures ?? []).filter { [.worse, .undecided].contains(standing(of: $0)) } }
 }

@@ -41,7 +41,9 @@ package struct AskedScenario {
         if let setting = question.changes.first {
             throw UsageError("\"\(words[setting.position])\" is neither a file nor a scenario; a setting needs --set")
         }
-        guard !question.hasChange else { throw UsageError("only an event can be run, and no step of the plan") }
+        guard !question.hasChange else {
+            throw UsageError("only what-if takes steps of the plan; here, pass the folder that its --patch writes")
+        }
         guard question.chains.count == 1 else {
             throw UsageError("only one scenario can be run; join events with then")
         }

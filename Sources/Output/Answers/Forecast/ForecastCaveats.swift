@@ -60,18 +60,11 @@ extension ForecastReport {
         }
     }
 
-    /// A reminder that `--with` affects only the recommended fix, with the command that simulates those steps.
+    /// A reminder that `--with` affects only the recommended fix.
     private var stepsNotSimulated: [String] {
         guard !forcedSteps.isEmpty else { return [] }
-        let parameters = overrides.filter { !modelOverrides.contains($0) }.map {
-            String($0.trimmingPrefix("scenario."))
-        }
-        let command = CommandText.followUp(
-            "what-if", modelPath + forcedSteps + [scenario.name] + parameters, modelOverrides)
         return [
-            "These figures are for today's cluster: --with \(forcedSteps.joined(separator: ",")) "
-                + "changes only the best fix.",
-            "To simulate it: \(command)",
+            "These figures are for today's cluster: --with \(forcedSteps.joined(separator: ",")) changes only the fix."
         ]
     }
 

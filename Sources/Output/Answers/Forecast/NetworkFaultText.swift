@@ -106,8 +106,10 @@ struct NetworkFaultText {
 
     /// The effects that don't count as downtime.
     var costs: [AnswerNote] {
-        [lagClause, retransmissions].compactMap(\.self).map { AnswerNote(.but, "\($0.capitalizedFirst).") }
+        [lagClause.map { AnswerNote(.but, "\($0.capitalizedFirst).") }, retransmissionNote].compactMap(\.self)
     }
+
+    var retransmissionNote: AnswerNote? { retransmissions.map { AnswerNote(.but, "\($0).") } }
 
     private static func time(_ time: Double) -> String {
         time > 0 && time < 9.95e9 ? "\(Digits.fixed(time / 1e9, 1)) s" : Phrase.workingTime(time)

@@ -48,14 +48,26 @@ struct RunAdvice {
         let forced: [Proposal.Kind] = Proposal.Kind.allCases.filter {
             goal?.forced.contains($0) == true || (isPatchWanted && $0 == .connection)
         }
+        lab.required = forced.map(FixChange.step)
         let verdict = { "\(report.model.name): \(report.scenario.name) \(EventEffect(report.result).predicate)." }
         let chosen: ChosenFix? = try asked.showing(verdict) {
             guard let event = try WhatIfSide(asked.today, scenario.question).firstEvent(in: assessment) else {
                 return nil
             }
-            return try ChosenFix(for: event, in: lab, required: forced.map(FixChange.step))
+            return try ChosenFix(for: event, in: lab)
         }
         fix = chosen?.result
+        for step in forced
+        where goal?.forced.contains(step) == true && chosen?.best?.changes.contains(.step(step)) != true {
+            let text: String = "The step \(step.traits.id) is left out: the cluster has it already, or can't take it."
+            remarks.append(AnswerNote(.but, text))
+        }
+        if fix?.isNeeded == false, report.table.count > SampleSize(report.model).runCount, report.showsTrouble {
+            fix?.text = "Only rare runs fail or exceed the limit. Comparing fixes for them takes more runs."
+            fix?.isNeeded = true
+            let runs: [String] = ["--runs", "\(report.table.count)"] + options.seedArguments
+            next = asked.input.followUp("what-if", scenario.question.words + runs)
+        }
         guard let chosen, let best = chosen.best else { return }
         next = fix?.command ?? next
         patch = best.cluster.alternative.patch ?? patch
@@ -128,5 +140,15 @@ struct RunAdvice {
             fraction("nothing is missing at the end", isStrict: true),
         ]
         return measures.compactMap(\.self).first { $0.effect == .better } ?? downtime
+    }
+}
+
+extension ForecastReport {
+    /// Whether some run fails, or the p99 of all runs is over the limit although that of the first ones is not.
+    fileprivate var showsTrouble: Bool {
+        guard let verdict, let event = JudgedEvent([verdict.result], in: verdict.assessment) else { return false }
+        let hasSlowerRuns: Bool =
+            verdict.result.downtime.p99.value <= event.limit && forecast.anySlotUnserved.p99.value > event.limit
+        return event.needsFix || hasSlowerRuns
     }
 }

@@ -64,7 +64,11 @@ package struct RunRequest {
             report.verdict = try? RunVerdict(report, effort)
         }
         if details != nil || isPatchWanted {
-            report.advice = try? RunAdvice(on: report, asked, goal: goal, isPatchWanted: isPatchWanted, options)
+            do {
+                report.advice = try RunAdvice(on: report, asked, goal: goal, isPatchWanted: isPatchWanted, options)
+            } catch  where input.host.isInterrupted {
+                // The runs so far are still worth printing.
+            }
         }
         report.isInterrupted = input.host.isInterrupted
         return report
@@ -117,7 +121,8 @@ package struct RunRequest {
         let remedy: FailoverRemedy? = try? FailoverRemedy.find(report.model, report.scenario, runs: runs, effort)
         report.intervention = remedy?.intervention ?? report.intervention
         report.network = text.result(in: report.model, remedy: remedy)
-        report.networkNotes = text.costs + [remedy?.obstacle.map { AnswerNote(.now, $0) }].compactMap(\.self)
+        report.networkNotes = [text.retransmissionNote, remedy?.obstacle.map { AnswerNote(.now, $0) }].compactMap(
+            \.self)
     }
 
     /// The envelope lists everything that affects the numbers, which excludes threads and output formats.

@@ -54,7 +54,7 @@ struct ClientForecasts {
             let waits = try waits(in: kind),
             let worst = ClientWaitText.worst(waits.clients.pairs, downtime: waits.downtime)
         else { return nil }
-        return AnswerNote(.but, "In \(kind.rawValue), \(worst): see rehearse clients.")
+        return Self.note("In \(kind.rawValue), \(worst)", isStuck: waits.clients.contains { $0.seconds == nil })
     }
 
     /// The libraries that need another setting to notice that a master has gone silent. Nil unless it is such an event,
@@ -63,9 +63,15 @@ struct ClientForecasts {
         guard result.faults[0].isLasting, [.freeze, .loseWorker, .loseZone].contains(result.kind), !result.isDown,
             result.runs.contains(where: \.outcome.promoted)
         else { return nil }
-        return ClientWaitText.worst(try afterHang().slowWaits, downtime: result.downtime.p50.value / 1e9).map {
-            AnswerNote(.but, "If a master stops answering, \($0): see rehearse clients.")
+        let waits = try afterHang().slowWaits
+        return ClientWaitText.worst(waits, downtime: result.downtime.p50.value / 1e9).map {
+            Self.note("If a master stops answering, \($0)", isStuck: waits.contains { $0.seconds == nil })
         }
+    }
+
+    private static func note(_ clause: String, isStuck: Bool) -> AnswerNote {
+        let note = AnswerNote(.but, "\(clause): see rehearse clients.")
+        return isStuck ? note : note.routine
     }
 
     /// Nil if the input has no CLIENT LIST.

@@ -117,7 +117,7 @@ extension OverviewSurvey {
         report.study.add(try report.study.breakingPoints(of: failingIfFull))
         guard scope != .gate else { return }
         progress.begin("manual recovery")
-        try report.study.findInterventions()
+        try report.study.findInterventions(for: explainedEvents)
         progress.endAll()
     }
 

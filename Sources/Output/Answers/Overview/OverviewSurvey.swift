@@ -39,6 +39,8 @@ package struct OverviewSurvey: Sendable {
     package var request = PlanRequest()
     /// Whether to keep a run of each event, for a page.
     package var keepsExamples = false
+    /// The events whose manual recovery will be shown.
+    var explainedEvents: [FaultKind] = FaultKind.allCases
     /// Only the brief screen will be shown.
     package var isBrief: Bool = false
     /// The options that affect the result, for the command that reproduces it.

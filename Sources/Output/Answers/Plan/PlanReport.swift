@@ -135,7 +135,7 @@ struct PlanReport {
         guard !plan.steps.isEmpty else { return summary }
         var cautions = plan.trades.map { "Trade-off: \(deficitText.clause($0))." }
         if plan.steps.contains(where: { $0.fix.kind == .safeRoles }) {
-            cautions.append("Only rehearse apply carries out the step roles.")
+            cautions.append("The roles step needs rehearse apply.")
         }
         cautions += plan.fixes.filter { $0.layout != nil && $0.kind != .safeRoles }.compactMap(\.condition)
         cautions += plan.fixes.filter { $0.kind == .disruptionBudget }.compactMap(\.condition)

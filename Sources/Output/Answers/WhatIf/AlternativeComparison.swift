@@ -103,7 +103,11 @@ struct AlternativeComparison {
         let onlyToday: [AssumedClause] = sides.old.assumptions.filter { !sides.new.assumptions.contains($0) }.map {
             AssumedClause("today \($0.text)", isRoutine: true)
         }
-        var clauses: [String] = alternative.description.assumptions + descriptions.assumptions
+        // These describe the change. Only safer roles are a guess that flatters it.
+        let details: [AssumedClause] = alternative.description.assumptions.map {
+            AssumedClause($0, isRoutine: !alternative.hasSaferRoles || hasRepairedBaseline)
+        }
+        var clauses: [String] = descriptions.assumptions
         if let peak {
             let size = "\(question.hasChange ? "without the change " : "")\(Phrase.factor(peak))x the normal load"
             clauses.append("the figures are for the peak (\(size))")
@@ -112,7 +116,7 @@ struct AlternativeComparison {
         if hasRepairedBaseline {
             clauses.append("today's roles are made safe too, so your cluster is worse than the first column")
         }
-        return sides.new.assumptions + onlyToday + clauses.map { AssumedClause($0) }
+        return sides.new.assumptions + onlyToday + details + clauses.map { AssumedClause($0) }
     }
 
     private func description(with changes: [DiffResult.Change], remarks: [AnswerNote]) -> DiffResult.Alternative {
@@ -131,7 +135,11 @@ struct AlternativeComparison {
         description.peak = peak
         description.assumptions = assumptions.map(\.text).distinct
         description.missing = evidence.joined(missing).map(\.text)
-        description.remarks = remarks + assumptions.map(\.note) + [evidence.note(on: missing)].compactMap(\.self)
+        // A limit that the change exceeds is the answer's cause, so the note on it only repeats that.
+        let isRepeated: Bool =
+            missing == [.capacity] && Consequences(today: today, alternative: results).exceededLimit != nil
+        let unknown: AnswerNote? = evidence.note(on: missing).map { isRepeated ? $0.routine : $0 }
+        description.remarks = remarks + assumptions.map(\.note) + [unknown].compactMap(\.self)
         return description
     }
 
@@ -153,7 +161,7 @@ struct AlternativeComparison {
         return [
             before.missesTarget
                 ? AnswerNote(.but, note)
-                : figures.isEmpty ? AnswerNote(.assumed, note) : AnswerNote(.assumed, note).routine
+                : figures.isEmpty && askedIDs.isEmpty ? AnswerNote(.assumed, note) : AnswerNote(.assumed, note).routine
         ]
     }
 }

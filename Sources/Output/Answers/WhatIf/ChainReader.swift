@@ -57,7 +57,7 @@ struct ChainReader {
             try template(of: event).hitsOneServer && event["count"] == nil
         }
         let chosen = try ChainVictims(chain, hitsOneServer: hitsOneServer, of: question, in: loaded.model)
-        assumptions += chosen.assumptions.map { AssumedClause($0) }
+        assumptions += chosen.assumptions
         for (index, var event) in chain.enumerated() {
             // The previous event's step, as it is numbered once the timeline is sorted.
             let previousStep: Int = combined.timeline.count { $0.at <= startNanoseconds } - 1
@@ -229,7 +229,7 @@ struct ChainReader {
         if !victims.isEmpty {
             let names: [String] = victims.map { $0 == SystemNames.nodeOfMaster ? "a master's worker" : $0 }
             let remark = state.situations.isKnown ? " (the riskiest)" : ""
-            assume("\(event.name) hits \(Phrase.list(names))\(remark)")
+            assume("\(event.name) hits \(Phrase.list(names))\(remark)", isRoutine: true)
         }
         if let explanation = event.derived?.explanation { assume(explanation, isRoutine: event.derived != .loseVolume) }
         if case .stallDisk? = template.timeline.first?.action {

@@ -19,7 +19,7 @@ struct ChainVictims {
     /// By the event's index in the chain.
     private(set) var victims: [Int: Victim] = [:]
     /// Clauses that name the victims, or say that they are random.
-    private(set) var assumptions: [String] = []
+    private(set) var assumptions: [AssumedClause] = []
 
     private let question: WhatIfQuestion
     private let model: SystemModel
@@ -47,8 +47,9 @@ struct ChainVictims {
         }
         let advice: String = hitsOneServer[last - 1] ? "shard=same or shard=other" : "pod=NAME"
         assumptions.append(
-            "victims are random, by the roles at the time, so \(chain[last].name) may hit a shard that was already hit "
-                + "(\(advice) decides)")
+            AssumedClause(
+                "victims are random, by the roles at the time, so \(chain[last].name) may hit a shard "
+                    + "that was already hit (\(advice) decides)"))
     }
 
     private var shape: ClusterShape { model.shape }
@@ -75,7 +76,9 @@ struct ChainVictims {
         if isSame, !hitsReplica, followsMaster {
             victims[index] = .successor
             shards[index] = previousShard
-            assumptions.append("then \(event.name) hits that shard's master, if it has one at the time")
+            assumptions.append(
+                AssumedClause("then \(event.name) hits that shard's master, if it has one at the time", isRoutine: true)
+            )
             return
         }
         let masters: [Int] = isSame ? [previousShard] : (0..<shape.masters).filter { !shards.values.contains($0) }
@@ -94,6 +97,8 @@ struct ChainVictims {
         shards[index] = master ?? server
         let role: String = master.map { " (at first a replica of \(model.name(ofProcess: $0)))" } ?? ""
         assumptions.append(
-            "\(event["shard"] == nil ? "" : "then ")\(event.name) hits \(model.name(ofProcess: server))\(role)")
+            AssumedClause(
+                "\(event["shard"] == nil ? "" : "then ")\(event.name) hits \(model.name(ofProcess: server))\(role)",
+                isRoutine: true))
     }
 }

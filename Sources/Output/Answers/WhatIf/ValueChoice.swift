@@ -31,7 +31,9 @@ struct ValueChoice {
         }
         let safe: [String] = options.filter { !$0.isWorse && !$0.isUndecided }.map(\.label)
         let lead: String = safe.isEmpty ? "" : "The cluster copes with \(Phrase.list(safe)). "
-        return ("\(lead)\(first.isWorse ? "Prepare it" : "Measure") before you reach \(first.label).", first.index)
+        return (
+            "\(lead)\(first.isWorse ? "Change the cluster" : "Measure") before you reach \(first.label).", first.index
+        )
     }
 
     private static func choose(among options: [Option]) -> (String, Int) {
@@ -44,7 +46,7 @@ struct ValueChoice {
         guard let cost = best.costs.first(where: { $0.kind == .resource }) ?? best.costs.first else {
             return ("Choose \(best.label): it gains the most, and nothing gets worse.", best.index)
         }
-        let text: String = "The choice depends on the \(cost.words) that you accept. \(best.label) gains the most"
+        let text: String = "The choice depends on its cost in \(cost.words). \(best.label) gains the most"
         guard harmless[0].index != best.index else { return ("\(text).", best.index) }
         return ("\(text), and \(harmless[0].label) costs less.", harmless[0].index)
     }

@@ -95,7 +95,8 @@ struct WhatIfHeadline {
         let broken: [String] = cluster.brokenEvents.filter { $0 != asked }
         // The load of a cluster that has no traffic today counts as a cost.
         let load: Figure? = figures.first {
-            $0.kind == .load && ($0.verdict == .worse || ($0.verdict == nil && $0.differs && $0.before.value == nil))
+            $0.kind == .load
+                && ($0.verdict == .worse || ($0.verdict == nil && $0.differs && $0.before.value == nil && asked == nil))
         }
         let others: [Figure] = worse.filter { [.limit, .year, .tradeOff].contains($0.kind) }
         let findings: Int = (cluster.newFindings ?? []).count { $0.severity != .note }

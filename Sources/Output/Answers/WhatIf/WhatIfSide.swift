@@ -128,9 +128,9 @@ struct WhatIfSide {
         survey.findsBreakingPoints = false
         survey.firstRuns = firstRuns
         let coversAllEvents: Bool = question.chains.isEmpty || question.hasChange
-        if !coversAllEvents {
-            survey.onlyEvents = simulations.compactMap { if case .success(.kind(let kind)) = $0 { kind } else { nil } }
-        }
+        let named: [FaultKind] = simulations.compactMap { if case .success(.kind(let kind)) = $0 { kind } else { nil } }
+        if !coversAllEvents { survey.onlyEvents = named }
+        if question.hasChange, survey.isBrief { survey.explainedEvents = named }
         let report = try DiffSurvey.complete(survey.report(of: loaded, sets: sets))
         var results = Results(report: report, diffSide: DiffSide(report))
         results.standingProblem = report.headline.standingProblem

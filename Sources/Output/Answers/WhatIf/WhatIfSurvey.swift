@@ -21,6 +21,8 @@ package struct WhatIfSurvey {
     private let words: [String]
     package var gate = DiffGate()
     package var isStrict: Bool = false
+    /// Only the brief screen will be shown.
+    package var isBrief: Bool = false
     /// Whether `--patch` was given.
     package var makesPlan: Bool = false
     /// The options that a suggested command keeps.
@@ -41,6 +43,7 @@ package struct WhatIfSurvey {
     private var overviewSurvey: OverviewSurvey {
         var survey = OverviewSurvey(options: options, scope: .events)
         survey.isStrict = isStrict
+        survey.isBrief = isBrief
         survey.gate = gate.vouching
         return survey
     }

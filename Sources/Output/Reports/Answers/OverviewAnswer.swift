@@ -65,7 +65,9 @@ struct OverviewAnswer {
 
     private var harms: [AnswerNote] {
         let problems: String? = cluster.problems.map { "rehearse check finds \(Phrase.count($0.count, "problem"))." }
-        return (harmsOfPlan + [cluster.applicationLine, problems]).notes(.but)
+        // Events that are DOWN already show that something is wrong.
+        let hint: [AnswerNote] = [problems].notes(.but).map { cluster.counts.down > 0 ? $0.routine : $0 }
+        return (harmsOfPlan + [cluster.applicationLine]).notes(.but) + hint
     }
 
     private var harmsOfPlan: [String?] {
@@ -105,7 +107,9 @@ struct OverviewAnswer {
             let command = AnswerNote(.assumed, "", command: gap.command)
             return [AnswerNote(.assumed, "Unknown\(mark): \(gap.text)."), index == 0 ? command : command.routine]
         }
-        let all: [EvidenceGap] = cluster.assumed ?? []
+        let all: [EvidenceGap] = (cluster.assumed ?? []).filter { gap in
+            cluster.missing?.contains { $0.id == gap.id } != true
+        }
         let health: Set<String> = ["replicaSync", "writeHealth", "slotMigrations"]
         var clauses: [String] = all.map(\.text)
         if health.isSubset(of: all.map(\.id)) {

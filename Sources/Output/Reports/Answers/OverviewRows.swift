@@ -25,13 +25,14 @@ struct OverviewRows {
             groups[index].append(event)
         }
         let table: [ShortAnswer.Row] = groups.flatMap { group in
-            group.enumerated().map { index, event in
-                ShortAnswer.Row(
-                    label: StyledLine(event.label, event.style), cells: [event.id, event.outcomeText, event.limitText],
-                    remark: index == group.count - 1
-                        ? cause(of: event, isShared: group.contains { $0.diagnosis?.text != event.diagnosis?.text })
-                        : nil)
+            var rows: [ShortAnswer.Row] = group.map {
+                ShortAnswer.Row(label: StyledLine($0.label, $0.style), cells: [$0.id, $0.outcomeText, $0.limitText])
             }
+            let last: Int = group.count - 1
+            let isShared: Bool = group.contains { $0.diagnosis?.text != group[last].diagnosis?.text }
+            rows[last].remark = cause(of: group[last], isShared: isShared, isFull: false)
+            rows[last].fullRemark = cause(of: group[last], isShared: isShared, isFull: true)
+            return rows
         }
         return table
             + (sharedLines + cluster.verdictNotes).map {
@@ -54,10 +55,11 @@ struct OverviewRows {
         return first.noFailover == second.noFailover || first.kind == .failure
     }
 
-    private func cause(of event: Event, isShared: Bool) -> String? {
+    private func cause(of event: Event, isShared: Bool, isFull: Bool) -> String? {
         var clauses: [String?] = [event.mainExplanation]
         if let diagnosis = event.diagnosis, !event.isHarmless, diagnosis.kind != .harmless {
-            clauses = diagnosis.kind == .downtime ? [diagnosis.brief, diagnosis.noFailover] : [diagnosis.text]
+            clauses =
+                diagnosis.kind == .downtime ? [diagnosis.brief, isFull ? diagnosis.noFailover : nil] : [diagnosis.text]
             if diagnosis.kind == .downtime, event.limitClause == nil {
                 clauses = [event.consequence ?? diagnosis.brief]
             }

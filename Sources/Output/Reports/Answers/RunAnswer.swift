@@ -35,10 +35,8 @@ struct RunAnswer {
         }
         let settings: [String] = parameters + result.set.filter { !$0.hasPrefix("scenario.") }
         let runs: String = "\(Phrase.count(result.replications, "run")) of \(result.engine)."
-        // The fix is sought with fewer runs, which may miss a slow or a failed one.
-        let isWithinLimit: Bool = (downtime.p99 ?? .infinity) <= (result.fix?.limit ?? 0) && result.harm == nil
         let lines: [String?] = [
-            isWithinLimit ? result.fix?.reassurance : nil,
+            result.harm == nil ? result.fix?.reassurance : nil,
             settings.isEmpty ? runs : "\(runs) With \(settings.joined(separator: ", ")).",
             result.expectations?.summary, page.precisionText,
         ]
@@ -47,23 +45,23 @@ struct RunAnswer {
 
     /// The rows that have no value are left out.
     private var figures: [(name: String, value: String?)] {
-        let outcomes: RunResult.Probabilities = result.probabilities
         let costs = RunCosts(result: result)
-        let horizon: String = Amounts.setting(result.horizon)
         return [
             ("writes stop", page.hasDowntime ? quantiles(of: downtime) : nil),
-            (
-                "default limit",
-                result.fix?.isNeeded == true && downtime.p50 != nil ? result.fix?.limit.map(Amounts.setting) : nil
-            ),
-            ("recovers within \(horizon)", outcomes.recovered.value == 1 ? nil : frequency(outcomes.recovered)),
-            ("lost keys", costs.lostKeys), ("lost writes", costs.lostKeys == nil ? costs.lostWrites : nil),
+            ("lost writes", costs.lostKeys == nil ? costs.lostWrites : nil),
             ("surviving servers", result.requests.flatMap { RequestsSection(requests: $0).strain }),
         ]
     }
 
     private var details: [(name: String, value: String?)] {
-        [
+        let recovered: ShareValue = result.probabilities.recovered
+        return [
+            (
+                "default limit",
+                result.fix?.isNeeded == true && downtime.p50 != nil ? result.fix?.limit.map(Amounts.setting) : nil
+            ),
+            ("lost keys", RunCosts(result: result).lostKeys),
+            ("recovers within \(EventEffect.time(result.horizon))", recovered.value == 1 ? nil : frequency(recovered)),
             ("a replica is promoted", frequency(result.probabilities.promoted)),
             ("\(result.work?.name ?? "") takes", result.work?.takes.p50.map { Phrase.workingTime($0 * 1e6) }),
             ("requests", result.requests.flatMap { RequestsSection(requests: $0).briefLosses }),
@@ -102,7 +100,8 @@ struct RunAnswer {
                 (ResidualRiskText.withoutPod, outcomes.withoutPod),
             ]
         }
-        let sentences: [String] = risks.filter { $1.count > 0 }.map { "After the event, \($0) \(frequency($1) ?? "")." }
+        let clauses: [String] = risks.filter { $1.count > 0 }.map { "\($0) \(frequency($1) ?? "")" }
+        let sentences: [String] = clauses.isEmpty ? [] : ["After the event, \(Phrase.list(clauses))."]
         let isImpossible: Bool = result.observed?.values.contains { !$0.possible } ?? false
         let incident: [String] = isImpossible ? ["The observed incident does not fit this forecast."] : []
         return (sentences + incident).notes(.but) + [result.drift?.note].compactMap(\.self)

@@ -12,6 +12,8 @@ struct ShortAnswer: Sendable, Equatable {
         var cells: [String] = []
         /// Text below the cells. In a row without cells, it follows the label.
         var remark: String?
+        /// A longer remark, which replaces `remark` if the answer has room.
+        var fullRemark: String?
         /// See `AnswerNote.isRoutine`.
         var isRoutine: Bool = false
 
@@ -47,7 +49,11 @@ struct ShortAnswer: Sendable, Equatable {
         self.context = context
         self.header = header
         self.notes = distinct.filter { $0.isRoutine != true || fits($0.wordCount) }
-        self.rows = rows.filter { !$0.isRoutine || fits($0.wordCount) }
+        self.rows = rows.filter { !$0.isRoutine || fits($0.wordCount) }.map { row in
+            var full: Row = row
+            full.remark = row.fullRemark ?? row.remark
+            return fits(full.wordCount - row.wordCount) ? full : row
+        }
         self.next = next
     }
 
@@ -82,14 +88,16 @@ extension AnswerNote {
 extension Diagnosis {
     /// The cause of a named event, and the estimate behind it.
     var notes: [AnswerNote] {
-        // A failure that is rare does not explain the usual downtime, so that gets a cause of its own.
-        let reasons: [String?] = [
-            Phrase.sentence(text), downtime.map { "Downtime: \($0)." }, noFailover.map { "No failover: \($0)." },
-        ]
+        // A failure does not explain the usual downtime, so that gets its own cause. A short one is a detail.
+        let time: Double = downtime == nil ? .infinity : stages.map(\.time).reduce(0, +)
+        let reasons: [AnswerNote] =
+            [AnswerNote(.why, Phrase.sentence(text))]
+            + [downtime.map { "Downtime: \($0)." }].notes(.why).map { time < 5000 ? $0.routine : $0 }
+            + [noFailover.map { "No failover: \($0)." }].notes(.why).map { time < 15_000 ? $0.routine : $0 }
         let details: [AnswerNote] =
             [estimate.map { "Most of that time is an estimate: set \($0)." }].notes(.assumed)
             + [remains.map { "After the event, \($0)." }].notes(.but)
-        return reasons.notes(.why) + [ifFull.map(Phrase.sentence)].notes(.but) + details.map(\.routine)
+        return reasons + [ifFull.map(Phrase.sentence)].notes(.but) + details.map(\.routine)
     }
 }
 

@@ -50,9 +50,11 @@ struct WhatIfAnswer {
         guard let own = explained.alternative?.remarks else {
             return notes.caveats.notes(.but) + [notes.assumed].notes(.assumed)
         }
-        return own.map { note in
-            let isShared: Bool = notes.table.clusters.allSatisfy { $0.alternative?.remarks?.contains(note) == true }
-            return isShared ? note : note.about("With \(explained.alternative?.shortLabel ?? "")")
+        let possible: [DiffResult.Alternative] = notes.table.clusters.compactMap(\.alternative)
+        let harms: [AnswerNote] = possible.flatMap { $0.remarks ?? [] }.filter { $0.part == .but }
+        return (own + harms).map { note in
+            let labels: [String] = possible.filter { $0.remarks?.contains(note) == true }.map(\.shortLabel)
+            return labels.count == possible.count ? note : note.about("With \(Phrase.list(labels, "or"))")
         }
     }
 
@@ -80,7 +82,9 @@ struct WhatIfAnswer {
         for cost in costs.prefix(2) {
             let note = AnswerNote(
                 .why, "\(cost.kind == .load ? "Latency" : cost.words.capitalizedFirst): \(cost.cause ?? "").")
-            found.append(found.isEmpty || cluster.headline.contains(cost.words) ? note : note.routine)
+            found.append(
+                found.isEmpty || (asked.isEmpty && cluster.worseEvents.isEmpty && cost.id == costs[0].id)
+                    ? note : note.routine)
         }
         guard clusters.count > 1, let first = found.first else { return found }
         return [first.about("With \(cluster.alternative?.shortLabel ?? "")")] + found.dropFirst().map(\.routine)
@@ -139,7 +143,7 @@ struct WhatIfAnswer {
         sentences += clusters.flatMap { $0.figures ?? [] }.filter { $0.kind == .tradeOff }.map {
             $0.after.detail.map(Phrase.sentence)
         }
-        return sentences.notes(.but) + notes.findings(isBrief: true).map { "\($0)." }.notes(.but)
+        return sentences.notes(.but) + notes.findings(isFull: false).map { "\($0)." }.notes(.but)
     }
 
     private var assumptions: [AnswerNote] {

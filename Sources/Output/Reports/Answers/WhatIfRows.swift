@@ -12,6 +12,11 @@ struct WhatIfRows {
     private var isAboutLoad: Bool { table.allRows.first?.first.kind == .load }
     private var isOneEventOfToday: Bool { table.hasNoChange && asked.count == 1 }
 
+    /// A choice between values that leave the named events alone rests on the other events.
+    private var showsAllChanges: Bool {
+        asked.isEmpty || (table.clusters.count > 1 && !table.clusters.flatMap(\.askedEvents).contains(where: \.differs))
+    }
+
     var header: [String] {
         guard !isOneEventOfToday, let first = shown.first else { return [] }
         return [first.first.kind == .event ? "median downtime" : ""] + table.names
@@ -48,7 +53,7 @@ struct WhatIfRows {
         let cells: [String?] = table.cells(of: row).map { cell in
             cell?.value == nil || cell?.brief == nil || cell?.diagnosis == nil ? cell?.brief ?? cell?.text : cell?.harm
         }
-        return cells + [table.hasVerdictColumn ? label(of: row).text : "\(row.isWorse)"]
+        return cells + [table.hasVerdictColumn ? label(of: row).text : "\(row.standings.map { $0 == .worse })"]
     }
 
     /// Whether a figure follows from the others, or is the same on both sides.
@@ -106,7 +111,7 @@ struct WhatIfRows {
             let changesRecovery: Bool = row.figures.contains { ($0?.magnitude ?? 0) > 1 }
             // One sentence names the events that only become undecided.
             guard row.differs, changesRecovery || !row.onlyBecomesUndecided else { return false }
-            return asked.isEmpty || isHarm || changesRecovery || row.figures.contains { $0?.hasLongerTail == true }
+            return showsAllChanges || isHarm || changesRecovery || row.figures.contains { $0?.hasLongerTail == true }
         case .load: return isAboutLoad && asked.isEmpty ? true : row.differs && (isHarm || isAboutLoad)
         case .year:
             return table.hasNoChange
@@ -134,7 +139,7 @@ struct WhatIfRows {
         guard let median = cell.value, let tail = cell.tail, tail > 0 else { return nil }
         let fix: EventFix? = table.clusters[0].alternative?.fix
         let limit: String? =
-            fix?.isNeeded == true ? fix?.limit.map { "; the default limit is \(Amounts.setting($0))" } : nil
+            fix?.isNeeded == true ? fix?.limit.map { " (default limit \(Amounts.setting($0)))" } : nil
         let times: String = "\(EventEffect.time(median)), and up to \(EventEffect.time(tail))"
         return ShortAnswer.Row(cells: ["writes stop", times + (limit ?? "")])
     }
@@ -153,7 +158,8 @@ struct WhatIfRows {
         }
         let ids: String = rows.map(\.first.id).joined(separator: ", ")
         return ShortAnswer.Row(
-            label: label(of: rows[0]), cells: [Phrase.count(rows.count, "other event")] + ranges,
+            label: label(of: rows[0]),
+            cells: [Phrase.count(rows.count, "other event")] + table.marked(ranges, as: rows[0], isBrief: true),
             remark: needsName(rows[0]) ? ids : nil)
     }
 }

@@ -118,12 +118,12 @@ struct ComparisonNotes {
     /// - Parameters:
     ///   - isBrief: gives only the headline of each finding.
     ///   - isFull: adds the advice, the notes and the resolved findings. It overrides `isBrief`.
-    func findings(isBrief: Bool = false, isFull: Bool = false) -> [String] {
+    func findings(isFull: Bool) -> [String] {
         func lines(_ cluster: DiffResult.Cluster) -> [String] {
             if isFull { return cluster.items(withOpenPoints: false).map { "\($0.label.capitalizedFirst): \($0.text)" } }
             return (cluster.newFindings ?? []).filter { $0.severity != .note }.map { finding in
-                let text = isBrief ? (finding.headline ?? finding.finding) : finding.finding
-                return "New \(finding.severity.rawValue): \(finding.object): \(text)"
+                let lead: String = cluster.alternative?.fix?.harms == nil ? "New" : "Your change adds a"
+                return "\(lead) \(finding.severity.rawValue): \(finding.object): \(finding.headline ?? finding.finding)"
             }
         }
         return attributed(lines)

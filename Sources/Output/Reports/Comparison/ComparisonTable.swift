@@ -104,7 +104,12 @@ struct ComparisonTable {
 
     /// The cells of a row, in the order of `names`.
     func texts(of row: Row, isBrief: Bool) -> [String] {
-        var texts: [String] = cells(of: row).map { (isBrief ? $0?.brief : nil) ?? $0?.text ?? "-" }
+        marked(cells(of: row).map { (isBrief ? $0?.brief : nil) ?? $0?.text ?? "-" }, as: row, isBrief: isBrief)
+    }
+
+    /// Adds the row's verdicts to its cells, if there are several alternatives.
+    func marked(_ cells: [String], as row: Row, isBrief: Bool) -> [String] {
+        var texts: [String] = cells
         for case (let index, let standing?) in row.standings.enumerated() where clusters.count > 1 {
             // The first cell is today's, and an undecided one says so itself.
             guard standing != .undecided, standing == .worse || !isBrief else { continue }

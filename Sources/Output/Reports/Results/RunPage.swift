@@ -139,7 +139,7 @@ struct RunPage {
 
     /// The best fix and its effect, or a sentence that says that there is none.
     private var fixText: String? {
-        result.fix.map { fix in fix.paragraph + (fix.command.map { " Try: \($0)" } ?? "") }
+        result.fix.map { fix in fix.paragraph + (fix.command.map { " Next: \($0)" } ?? "") }
     }
 
     // MARK: The answer

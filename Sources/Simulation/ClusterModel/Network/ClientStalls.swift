@@ -16,8 +16,14 @@ struct ClientStalls {
     /// A request needs a packet of full size.
     let hasLargeRequests: Bool
 
+    private var hitsClients: Bool {
+        let packet = Reachability.Packet(isOnBus: false, isLarge: hasLargeRequests)
+        return [true, false].contains { fault.loss(of: packet, fromLeft: $0) > 0 }
+    }
+
     /// The stalls that begin before the horizon. One that lasts until then ends `never`.
     func draw(until horizon: Int64, _ rng: inout RandomStream) -> [Range<Int64>] {
+        guard hitsClients else { return [] }
         var stalls: [Range<Int64>] = []
         var connection: LossyConnection? = LossyConnection(roundTrip: roundTrip)
         var start = fault.from
