@@ -75,7 +75,7 @@ struct NetworkQuestionTests {
 
     @Test func aChainWithRandomVictimsGivesEachEnding() throws {
         let text = try answer("kill-master then kill-master after=20s", runs: 24)
-        #expect(text.contains("victims are random") && text.contains(/until you act in \d\d % of runs/), "\(text)")
+        #expect(text.contains("Victims are random") && text.contains(/until you act in \d\d % of runs/), "\(text)")
         #expect(text.contains("and its only replica"), "\(text)")
     }
 

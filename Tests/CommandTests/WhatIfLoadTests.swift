@@ -27,8 +27,8 @@ struct WhatIfLoadTests {
         (Tool.twoNodes, "traffic=5x for=4h kill-master", ["demand.peakFor: 4h", "kill-master stops writes"]),
         (Tool.twoNodes, "slow-command=1s,30s", ["freeze-master for=1s 1.0 s", "with a failover."]),
         (Tool.twoNodes, "data=2x", [" needs ", "Next rehearse capacity"]),
-        (Tool.twoNodes, "shards=4 -o wide", ["reshards 25 % of the slots", "rehearse diff"]),
-        (Tool.twoNodes, "version=redis:8 -o wide", ["restarts every pod", "rehearse diff"]),
+        (Tool.twoNodes, "shards=4", ["reshards 25 % of the slots"]),
+        (Tool.twoNodes, "version=redis:8", ["restarts every pod (writes stop for about"]),
         (Tool.twoNodes, "kill-node", ["Fix Add worker node3", "add-worker failback kill-node"]),
         (Tool.twoNodes, "timeout=2s,15s", ["with timeout=2s or timeout=15s", "(WORSE)", "timeout=2s gains the most"]),
     ])

@@ -56,12 +56,14 @@ fix:
       meetsLimit: true
       downtime: 106.685
       harms: []
+      hasFatalHarm: false
       cost: 1
 next: "rehearse what-if models/two-nodes-six-pods hook delete-pod --runs 40"
 remarks:
   -
     part: "but"
     text: "In delete-master, go-redis clients wait up to 78 s: see rehearse clients."
+    isRoutine: true
 probabilities:
   promoted:
     count: 39

@@ -101,8 +101,7 @@ private struct Adviser {
                 alternative.command("capacity"))
         }
         let costs: [DiffResult.Figure] = cluster.costsToExplain.filter {
-            $0.verdict == .worse
-                || ($0.id == DiffResult.Figure.lostWritesID && ($0.after.value ?? 0) >= Self.notableLoss)
+            $0.id == DiffResult.Figure.lostWritesID ? ($0.after.value ?? 0) >= Self.notableLoss : $0.verdict == .worse
         }
         let latency: DiffResult.Figure? = costs.first { $0.kind == .load }
         if let event = worse.first, latency?.advice == nil || !cluster.brokenEvents.isEmpty {

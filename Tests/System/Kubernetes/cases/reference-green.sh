@@ -43,7 +43,7 @@ apply_plan() {
 }
 
 type_in kubectl rehearse -n shop --patch fix
-says 'DOWN any worker dies'
+says 'DOWN lose-worker'
 type_in rehearse apply fix --yes
 says 'make the plan again with --patch fix-2'
 by_hand "add the user to the ConfigMap"
