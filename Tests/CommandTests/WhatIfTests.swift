@@ -25,14 +25,14 @@ struct WhatIfTests {
     }
 
     @Test(arguments: [
-        ("timeout=2s", ["cluster-node-timeout: 5 s to 2 s", "better freeze-master", "cost false failovers a month"]),
+        ("timeout=2s", ["cluster-node-timeout: 5 s to 2 s", "better rolling-restart", "cost false failovers a month"]),
         (
             "workers=3 storage=local",
             ["better lose-worker until you act", "cost pods tied to their worker 0 6", "volumes tie pods"]
         ),
         ("nfs-latency=1ms,20ms,200ms freeze-master", ["today 1ms 20ms 200ms", "worse with nfs-latency=200ms"]),
         ("hook probe pdb drain", ["pdb: add a PodDisruptionBudget", "better drain"]),
-        ("appendonly=no nfs-stall for=2m", ["no longer survives", "WORSE 2 other events", "keys are lost"]),
+        ("appendonly=no nfs-stall for=2m", ["no longer survives", "WORSE kill-master", "keys are lost"]),
         ("require-full-coverage=no freeze-master", ["better shards down at once 3 of 3 1 of 3"]),
         ("require-full-coverage=no lose-worker -o wide", ["shards down at once 3 of 3 3 of 3"]),
         ("reboot node2", ["reboot-worker node=node2 stops writes"]),

@@ -60,8 +60,8 @@ extension Proposals {
         }
         let fitsWithoutOneWorker = podsPerWorker * (workers - 1) >= pods
         let warning =
-            "worker-spread keeps room for an absent worker: some of its pods wait until it is back or deleted. Exclude "
-            + "tainted workers with a node affinity, or pods and drains may wait for them."
+            "With worker-spread, pods and drains can wait for an absent or tainted worker. "
+            + "Delete it, or exclude it by node affinity."
         return Proposal(
             kind: .hostnameSpread, title: "Spread the pods evenly over the workers (topologySpreadConstraints)",
             layout: changed.rolledOut, files: FileChange(edits),

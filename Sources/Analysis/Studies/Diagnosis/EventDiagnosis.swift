@@ -47,7 +47,7 @@ package struct EventDiagnosis {
             let harm: Harm? = result.runs.harm
             self.init(.failure, cause, result.runs.first { $0.harm == harm } ?? result.runs[0])
             brief = distinct[0].text
-            guard !result.isDown, !result.hangs, result.downtime.p50.value > 0 else { return }
+            guard median.isFinite, median > 0, !result.isDown else { return }
             let usual = Self(typicalRunOf: result, median: median, state.model)
             downtime = usual.downtime
             usualDowntime = downtime == nil ? nil : usual.cause.text

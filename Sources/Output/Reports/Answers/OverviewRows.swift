@@ -30,8 +30,8 @@ struct OverviewRows {
             }
             let last: Int = group.count - 1
             let isShared: Bool = group.contains { $0.diagnosis?.text != group[last].diagnosis?.text }
-            rows[last].remark = cause(of: group[last], isShared: isShared, isFull: false)
-            rows[last].fullRemark = cause(of: group[last], isShared: isShared, isFull: true)
+            // Among many causes, the reason why a slow event has no failover is left to what-if.
+            rows[last].remark = cause(of: group[last], isShared: isShared, isFull: groups.count <= 3)
             return rows
         }
         return table

@@ -101,7 +101,7 @@ struct RunAnswer {
             ]
         }
         let clauses: [String] = risks.filter { $1.count > 0 }.map { "\($0) \(frequency($1) ?? "")" }
-        let sentences: [String] = clauses.isEmpty ? [] : ["After the event, \(Phrase.list(clauses))."]
+        let sentences: [String] = clauses.isEmpty ? [] : ["After the event, \(clauses.joined(separator: "; "))."]
         let isImpossible: Bool = result.observed?.values.contains { !$0.possible } ?? false
         let incident: [String] = isImpossible ? ["The observed incident does not fit this forecast."] : []
         return (sentences + incident).notes(.but) + [result.drift?.note].compactMap(\.self)

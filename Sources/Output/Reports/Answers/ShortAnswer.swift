@@ -12,8 +12,6 @@ struct ShortAnswer: Sendable, Equatable {
         var cells: [String] = []
         /// Text below the cells. In a row without cells, it follows the label.
         var remark: String?
-        /// A longer remark, which replaces `remark` if the answer has room.
-        var fullRemark: String?
         /// See `AnswerNote.isRoutine`.
         var isRoutine: Bool = false
 
@@ -49,11 +47,7 @@ struct ShortAnswer: Sendable, Equatable {
         self.context = context
         self.header = header
         self.notes = distinct.filter { $0.isRoutine != true || fits($0.wordCount) }
-        self.rows = rows.filter { !$0.isRoutine || fits($0.wordCount) }.map { row in
-            var full: Row = row
-            full.remark = row.fullRemark ?? row.remark
-            return fits(full.wordCount - row.wordCount) ? full : row
-        }
+        self.rows = rows.filter { !$0.isRoutine || fits($0.wordCount) }
         self.next = next
     }
 
