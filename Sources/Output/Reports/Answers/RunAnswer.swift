@@ -93,18 +93,25 @@ struct RunAnswer {
 
     private var damage: [AnswerNote] {
         let outcomes: RunResult.Probabilities = result.probabilities
-        var risks: [(String, ShareValue)] = [("a PodDisruptionBudget blocks the drain", outcomes.undrained)]
-        if result.diagnosis?.remains == nil {
-            risks += [
+        func sentence(_ risks: [(String, ShareValue)]) -> String? {
+            let clauses: [String] = risks.filter { $1.count > 0 }.map { "\($0) \(frequency($1) ?? "")" }
+            return clauses.isEmpty ? nil : "After the event, \(clauses.joined(separator: "; "))."
+        }
+        let blocked: String? = sentence([("a PodDisruptionBudget blocks the drain", outcomes.undrained)])
+        let absent: String? =
+            result.diagnosis?.remains != nil
+            ? nil
+            : sentence([
                 (ResidualRiskText.withoutReplica, outcomes.withoutReplica),
                 (ResidualRiskText.withoutPod, outcomes.withoutPod),
-            ]
+            ])
+        // After a failure, these mostly follow from its cause.
+        let risks: [AnswerNote] = ([absent].notes(.but) + [result.drift?.note].compactMap(\.self)).map {
+            result.diagnosis?.kind == .failure ? $0.routine : $0
         }
-        let clauses: [String] = risks.filter { $1.count > 0 }.map { "\($0) \(frequency($1) ?? "")" }
-        let sentences: [String] = clauses.isEmpty ? [] : ["After the event, \(clauses.joined(separator: "; "))."]
         let isImpossible: Bool = result.observed?.values.contains { !$0.possible } ?? false
         let incident: [String] = isImpossible ? ["The observed incident does not fit this forecast."] : []
-        return (sentences + incident).notes(.but) + [result.drift?.note].compactMap(\.self)
+        return [blocked].notes(.but) + incident.notes(.but) + risks
     }
 
     private var assumptions: [AnswerNote] {
