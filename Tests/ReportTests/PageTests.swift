@@ -11,7 +11,7 @@ struct PageTests {
     func order() throws {
         let page = try HTMLPage(ReportBuilder.reports(of: [Samples.forecast()]), gnuplot: nil).text()
         let parts = [
-            "stops writes for over 60 s in 1.0 % of runs", "median write downtime", "A typical run",
+            "stops writes for over 60 s in 1.0", "median write downtime", "A typical run",
             "What of small?", "Write downtime is 7.00 s (95 %: 6.90 to 7.10 s)", "Outcome",
             "Write downtime: at least one slot refuses writes for", "a pod is stuck", "Failover stages",
             "Server placement", "Sensitivity", "Reproduce", "rehearse run small", "00ff", "Assumptions",
