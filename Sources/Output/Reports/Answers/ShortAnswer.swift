@@ -28,9 +28,11 @@ struct ShortAnswer: Sendable, Equatable {
     let next: String?
 
     /// Routine notes and rows are kept in their order while the answer has room for them. All others are always kept.
+    ///
+    /// - Parameter routineContext: those lines of `context` that are routine. They get room first.
     init(
         headline: String, context: [String], header: [String], rows: [Row], notes: [AnswerNote], next: String?,
-        maxWords: Int = 160
+        routineContext: [String] = [], maxWords: Int = 160
     ) {
         var distinct: [AnswerNote] = []
         for note in notes where !distinct.contains(note) { distinct.append(note) }
@@ -38,13 +40,14 @@ struct ShortAnswer: Sendable, Equatable {
         let needed: [Int] =
             distinct.filter { $0.isRoutine != true }.map(\.wordCount) + rows.filter { !$0.isRoutine }.map(\.wordCount)
         var room: Int = maxWords - labels - ([headline, next ?? ""] + context + header).wordCount - needed.reduce(0, +)
+        room += routineContext.wordCount
         func fits(_ words: Int) -> Bool {
             guard words <= room else { return false }
             room -= words
             return true
         }
         self.headline = headline
-        self.context = context
+        self.context = context.filter { !routineContext.contains($0) || fits([$0].wordCount) }
         self.header = header
         self.notes = distinct.filter { $0.isRoutine != true || fits($0.wordCount) }
         self.rows = rows.filter { !$0.isRoutine || fits($0.wordCount) }

@@ -15,8 +15,11 @@ struct WhatIfAnswer {
     var answer: ShortAnswer {
         let figures = WhatIfRows(table: notes.table)
         let changes: String? = notes.changes.isEmpty ? nil : notes.changes.joined(separator: "; ") + "."
+        let reassurance: String? = clusters[0].wearOff == nil ? fix?.reassurance : nil
+        // The list of changes repeats the question, unless a change has brought others with it.
+        let isRepetition: Bool = alternatives.allSatisfy { $0.settings.count <= $0.label.split(separator: " ").count }
         let context: [String?] = [
-            clusters[0].wearOff == nil ? fix?.reassurance : nil, changes, SettingsLine.text(command: result.command),
+            reassurance, changes, SettingsLine.text(command: result.command),
             notes.usage,
         ]
         let parts: [[AnswerNote]] = [
@@ -26,7 +29,9 @@ struct WhatIfAnswer {
         return ShortAnswer(
             headline: clusters.summary,
             context: context.compactMap(\.self) + Envelope.learned(in: result.basis.assumptions),
-            header: figures.header, rows: figures.rows, notes: Array(parts.joined()), next: notes.nextCommand)
+            header: figures.header, rows: figures.rows, notes: Array(parts.joined()), next: notes.nextCommand,
+            routineContext: [isRepetition ? changes : nil, clusters[0].worseEvents.isEmpty ? nil : reassurance]
+                .compactMap(\.self))
     }
 
     private var obstacles: [AnswerNote] {

@@ -65,7 +65,7 @@ struct WhatIfRows {
             row.first.id != table.allRows.first { $0.first.kind == .load }?.first.id && !(row.differs && asked.isEmpty)
         case .year:
             !row.isWorse && !(asked.isEmpty && row.first.id == DiffResult.YearFigure.Name.downtimeMinutes.rawValue)
-        case .limit: !row.isWorse && !isAboutLoad
+        case .limit: !row.isWorse && !(isAboutLoad && row.differs)
         case .resource:
             row.first.id != Figure.monthlyCostID
                 && table.clusters[0].alternative?.settings.contains { $0.name == row.first.id } == true
