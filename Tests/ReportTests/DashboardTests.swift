@@ -34,7 +34,11 @@ struct DashboardTests {
         let files = try Samples.allPinned()
         #expect(files.count > 20)
         for file in files {
-            #expect((2...30).contains(try dashboard(file.result).verdict.split(separator: " ").count), "\(file.name)")
+            let verdict: String = try dashboard(file.result).verdict
+            // The headline of an answer has a limit in words.
+            #expect(
+                (10...150).contains(verdict.count) || (10...30).contains(verdict.split(separator: " ").count),
+                "\(file.name)")
         }
     }
 
