@@ -98,7 +98,7 @@ struct SweepCommandTests {
                     + expectations.flatMap { ["--expect", $0] })
         }
         let met = try run("milestones.healed p50 < 12s", "probabilities.recovered >= 90%")
-        #expect(met.status == 0 && met.output.hasPrefix("[+] met"), "\(met.output)\(met.errors)")
+        #expect(met.status == 0 && met.output.contains("\n[+] met"), "\(met.output)\(met.errors)")
         let missed = try run("milestones.healed p50 < 1s", "outage.anySlot p99 < 60s")
         #expect(missed.status == 2 && missed.output.contains("[x] missed") && missed.output.contains("[?] undecided"))
         #expect(try run("outage.anySlot p99 < 60s").status == 3)
