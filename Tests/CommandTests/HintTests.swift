@@ -82,7 +82,9 @@ struct HintTests {
         let pattern = /(?::|run|see|Next *) rehearse ([a-z].*?)(?:[.,;)](?: |\n)|\n)/
         let hints = Set((result.errors + result.output).matches(of: pattern).map { words(String($0.output.1)) })
         #expect(!hints.isEmpty, "\(result.output)")
+        let scratch = try Scratch()
         for hint in hints where hint[0] != "apply" {
+            let hint: [String] = hint.map { $0 == "fix" ? scratch.url.appending(path: $0).path : $0 }
             try expectToWork(hint.count == 1 ? hint + [Tool.twoNodes] : hint)
         }
     }

@@ -1,6 +1,4 @@
 import Foundation
-import Reports
-import Results
 import TestTraits
 import Testing
 
@@ -57,9 +55,7 @@ struct ReportCommandTests {
         let answers = "Tests/CommandTests/Answers"
         let saved = try SavedResult(pinned: command)
         // `run` prints its short answer, and not the tables of its report.
-        let text: String =
-            command.hasPrefix("run") ? MarkdownPage([saved.file.result.report(in: .narrow)]).text : saved.report
-        let page = text.split(separator: "\n")
+        let page = (command.hasPrefix("run") ? saved.markdown() : saved.report).split(separator: "\n")
         let printed = try String(contentsOfFile: "\(Tool.package.path)/\(answers)/\(command).md", encoding: .utf8)
         // The opening of a terminal's page appears elsewhere in a report, but the tables are the same.
         let isOpenedAlike = !["place", "sweep", "run-pod", "run-restart", "check"].contains(command)

@@ -90,7 +90,7 @@ struct SweepCommandTests {
         #expect(other.status == 1 && other.errors.contains("other inputs"), "\(other.errors)")
     }
 
-    @Test("Expectations are printed first, and set the exit status")
+    @Test("Expectations are counted at the top, and set the exit status")
     func expectations() throws {
         func run(_ expectations: String...) throws -> Tool.Result {
             try Tool.run(
@@ -98,7 +98,9 @@ struct SweepCommandTests {
                     + expectations.flatMap { ["--expect", $0] })
         }
         let met = try run("milestones.healed p50 < 12s", "probabilities.recovered >= 90%")
-        #expect(met.status == 0 && met.output.contains("\n[+] met"), "\(met.output)\(met.errors)")
+        #expect(
+            met.status == 0 && met.prose.contains(/2 of 2 expectations are met.*\[\+\] met/),
+            "\(met.output)\(met.errors)")
         let missed = try run("milestones.healed p50 < 1s", "outage.anySlot p99 < 60s")
         #expect(missed.status == 2 && missed.output.contains("[x] missed") && missed.output.contains("[?] undecided"))
         #expect(try run("outage.anySlot p99 < 60s").status == 3)
