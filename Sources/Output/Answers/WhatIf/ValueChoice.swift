@@ -40,7 +40,7 @@ struct ValueChoice {
         let harmless: [Option] = options.filter { !$0.isWorse && !$0.isUndecided && $0.gain > 0 }.sorted {
             $0.cost < $1.cost
         }
-        // A dearer value must gain a tenth more.
+        // Choose the cheapest value whose gain is within 10 % of the largest.
         let most: Double = harmless.map(\.gain).max() ?? 0
         guard let best = harmless.first(where: { $0.gain >= 0.9 * most }) else { return withoutClearGain(options) }
         guard let cost = best.costs.first(where: { $0.kind == .resource }) ?? best.costs.first else {
