@@ -62,6 +62,13 @@ struct QuestionWordTests {
         #expect(try meaning(of: line) == expected)
     }
 
+    @Test func aTypoIsCorrectedAndReported() throws {
+        let today = try ClusterInput([Self.reference]).read()
+        let question = try WhatIfQuestion.parse(["wokers=3", "lose-wroker"], about: today)
+        #expect(question.words == ["workers=3", "lose-worker"])
+        #expect(question.hints == ["You meant workers, not wokers.", "You meant lose-worker, not lose-wroker."])
+    }
+
     @Test func releasedKeysOfSetKeepTheirMeaning() throws {
         let model = try ClusterInput([Self.reference], overrides: ["timeout=300", "cluster.workers=3"]).read().model
         #expect(model.conf.nodeTimeout == 5000)

@@ -26,6 +26,7 @@ struct HintTests {
         ("what if M timeout=2s drain", "what-if M timeout=2s drain"),
         ("M timeout=2s", "what-if M timeout=2s"),
         ("run M pdb drain", "what-if M pdb drain"),
+        ("run M kill-mastr", "what-if M kill-master"),
     ]
 
     @Test func aWrongValueIsNotRepeated() throws {

@@ -158,7 +158,7 @@ private struct QuestionParser {
                 throw question.error(at: position, "write a change such as \(example), or an event such as kill-master")
             }
             throw question.error(at: position, "it needs a value", use: [example])
-        } else if let meant = Self.uniqueCorrection(word, of: known) {
+        } else if let meant = correct(word, at: position, among: known) {
             try readBare(meant, at: position)
         } else {
             throw unknownWord(word, at: position, known: known)
@@ -299,18 +299,20 @@ private struct QuestionParser {
         }
     }
 
-    private mutating func readChange(_ typedName: String, _ value: String, at position: Int) throws(QuestionError) {
+    private mutating func readChange(_ spelling: String, _ value: String, at position: Int) throws(QuestionError) {
         let values = try values(in: value, at: position)
         if let pendingThen {
             throw question.error(
                 at: [pendingThen, position], "a change applies from the start, and can't follow an event",
                 use: [question.words[position]] + (position == question.words.count - 1 ? [] : ["then"]))
         }
-        var meanings = SettingName.meanings(of: typedName, value: values[0])
-        if meanings.isEmpty, let meant = Self.uniqueCorrection(typedName, of: SettingName.known) {
+        var typedName: String = spelling
+        var meanings = SettingName.meanings(of: spelling, value: values[0])
+        if meanings.isEmpty, let meant = correct(spelling, at: position, among: SettingName.known) {
+            typedName = meant
             meanings = SettingName.meanings(of: meant, value: values[0])
         }
-        guard let name = meanings.first else { throw unknownName(typedName, value, at: position) }
+        guard let name = meanings.first else { throw unknownName(spelling, value, at: position) }
         guard meanings.count == 1 else {
             let choices = Phrase.list(meanings.prefix(5).map(\.text), "or")
             let likeliest: SettingName = meanings.first { !$0.text.contains("nfs") } ?? name
@@ -383,9 +385,13 @@ private struct QuestionParser {
         }
     }
 
-    /// The name that differs from a word by one typo, if only one does.
-    private static func uniqueCorrection(_ word: String, of names: [String]) -> String? {
-        let near = Set(names.filter { Suggestion.typoCorrection(word, of: [$0]) != nil })
-        return near.count == 1 ? near.first : nil
+    /// The known name that differs from a typed one by one typo, if only one does. It replaces the typed name in the
+    /// question, so that suggested commands have the right spelling, and the answer says so.
+    private mutating func correct(_ typed: String, at position: Int, among known: [String]) -> String? {
+        let near = Set(known.filter { Suggestion.typoCorrection(typed, of: [$0]) != nil })
+        guard near.count == 1, let meant = near.first else { return nil }
+        question.words[position] = meant + question.words[position].drop { $0 != "=" }
+        question.hints.append("You meant \(meant), not \(PrintableText.line(of: typed)).")
+        return meant
     }
 }

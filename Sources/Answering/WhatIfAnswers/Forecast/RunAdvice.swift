@@ -97,8 +97,11 @@ struct RunAdvice {
             },
             evidence.note(on: report.verdict?.verdict.needs ?? []),
         ]
-        return notes.compactMap(\.self) + report.cautions.map { AnswerNote(.but, $0) } + report.networkNotes
-            + assumptions.map(\.note)
+        let groups: [[AnswerNote]] = [
+            notes.compactMap(\.self), report.cautions.map { AnswerNote(.but, $0) }, report.networkNotes,
+            assumptions.map(\.note), scenario.question.hints.map { AnswerNote(.assumed, $0) },
+        ]
+        return Array(groups.joined())
     }
 
     private static func change(_ trial: ChosenFix.Trial, titled title: String, _ report: ForecastReport) -> BestChange?

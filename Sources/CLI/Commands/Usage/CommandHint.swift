@@ -104,8 +104,8 @@ struct CommandHint: CustomStringConvertible {
                 "a setting needs --set", name, question.files + settings + typed.options.flatMap(\.words))
         }
         if let hint = simulating(question.words, question) { return hint }
-        guard question.namesEventOfWhatIf else { return nil }
-        return CommandHint("to simulate that event", whatIf, question.files + question.words + question.options)
+        guard let event = question.eventOfWhatIf else { return nil }
+        return CommandHint("to simulate that event", whatIf, question.files + event + question.options)
     }
 
     /// Whether the command declares the option. A command reads a cluster if it takes `--set`.

@@ -53,12 +53,12 @@ struct TypedQuestion {
         return summary?.parameters.first { $0.choices.contains(value) }.map { "scenario.\($0.name)=\(value)" }
     }
 
-    /// Whether `what-if` understands the words as an event of this cluster, while `run` does not.
-    var namesEventOfWhatIf: Bool {
-        guard let loaded, let question = try? WhatIfQuestion.parse(words, about: loaded) else { return false }
-        if words.count == 1, (try? loaded.scenario(named: words[0])) != nil { return false }
-        return !question.chains.isEmpty
-            && question.chains.joined().allSatisfy { $0.derived != nil || scenarios.contains($0.name) }
+    /// The words without typos, if `what-if` understands them as an event of this cluster while `run` does not.
+    var eventOfWhatIf: [String]? {
+        guard let loaded, let question = try? WhatIfQuestion.parse(words, about: loaded) else { return nil }
+        if words.count == 1, (try? loaded.scenario(named: words[0])) != nil { return nil }
+        let isKnown: Bool = question.chains.joined().allSatisfy { $0.derived != nil || scenarios.contains($0.name) }
+        return isKnown && !question.chains.isEmpty ? question.words : nil
     }
 
     /// The words as `what-if` takes them; nil unless they are changes or several events.
