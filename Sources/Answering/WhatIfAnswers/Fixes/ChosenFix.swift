@@ -53,8 +53,8 @@ package struct ChosenFix {
             }
             let limit: String = Phrase.setting(event.limit)
             return event.result.downtime.p99.value <= event.limit
-                ? "The event needs no fix: its default limit is \(limit)."
-                : "The event needs no fix, although its slowest runs take over \(limit): "
+                ? "The cluster needs no change: the default limit is \(limit)."
+                : "The cluster needs no change, although the slowest runs take over \(limit): "
                     + "\(event.result.kind.unavoidableDelay)."
         }
         if lab.hasExcludedParts { return "No allowed step helps. Without --patch and --skip, more changes are tried." }
