@@ -32,7 +32,16 @@ struct Browser {
 
     func close() { try? FileManager.default.removeItem(at: directory) }
 
-    func visit(_ html: String, _ scheme: Scheme = .light) throws -> Visit {
+    /// The number of sheets that the page takes in print.
+    func printedPages(of html: String) throws -> Int {
+        let pdf: URL = directory.appending(path: "page.pdf")
+        try? FileManager.default.removeItem(at: pdf)
+        _ = try visit(html, action: "--print-to-pdf=\(pdf.path)")
+        let text = String(decoding: try Data(contentsOf: pdf), as: UTF8.self)
+        return text.components(separatedBy: "/Type /Page\n").count - 1
+    }
+
+    func visit(_ html: String, _ scheme: Scheme = .light, action: String = "--dump-dom") throws -> Visit {
         let page = directory.appending(path: "page.html")
         let network = directory.appending(path: "network.json")
         try Data(html.utf8).write(to: page)
@@ -42,7 +51,7 @@ struct Browser {
             "--disable-component-update", "--disable-sync", "--disable-default-apps", "--disable-extensions",
             "--user-data-dir=\(directory.appending(path: "profile").path)", "--enable-logging=stderr",
             "--log-net-log=\(network.path)", "--blink-settings=preferredColorScheme=\(scheme.rawValue)",
-            "--window-size=1000,800", "--timeout=30000", "--dump-dom", page.absoluteString,
+            "--window-size=1000,800", "--timeout=30000", action, page.absoluteString,
         ]
         let result = try Invocation([browser] + arguments, .background).run(timeout: .seconds(120))
         let words = result.errors.split(separator: "\n").map(String.init)

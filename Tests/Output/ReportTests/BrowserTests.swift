@@ -108,6 +108,16 @@ struct BrowserTests {
         #expect(title == "\(width):")
     }
 
+    @Test("A report is printed on at most six pages", arguments: ["overview", "what-if", "failover", "capacity"])
+    func printed(name: String) throws {
+        let browser = try Browser()
+        defer { browser.close() }
+        let result = try Samples.shippedResult(Samples.package.appending(path: "reports/\(name).json"))
+        let page: String = try HTMLPage(ReportBuilder.reports(of: [result]), gnuplot: Gnuplot()).text()
+        let pages: Int = try browser.printedPages(of: page)
+        #expect((1...6).contains(pages))
+    }
+
     @Test("Telephones show pages with pictures, too")
     func drawnOnTelephones() throws {
         let browser = try Browser()
