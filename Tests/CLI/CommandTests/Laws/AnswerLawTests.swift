@@ -71,6 +71,16 @@ struct AnswerLawTests {
         #expect(session.tally.breaches.isEmpty)
     }
 
+    /// With local volumes, `what-if` also raises this cluster's PodDisruptionBudget, which decides the cause.
+    @Test func aCauseIsThatOfTheWholeChange() throws {
+        var random = RandomStream(key: 9041)
+        let session = try LawSession(.drawn(from: &random), seed: 9041, tally: LawTally())
+        let question = LawQuestion(changes: ["storage=local"], event: ["upgrade-workers"])
+        session.check(question)
+        #expect(session.tally.breaches.isEmpty)
+        #expect(try session.whatIf(question.words).result.clusters[0].addedChanges(to: question.changes) == ["pdb=2"])
+    }
+
     @Test func falseClaimsAreFound() throws {
         let tally = LawTally()
         let session = try LawSession(LawCluster.shipped[0], seed: 0, tally: tally)

@@ -73,6 +73,14 @@ extension DiffResult.Cluster {
         Set((changes + (alternative?.otherRegressions ?? [])).filter { $0.verdict == .worse }.map(\.id))
     }
 
+    /// The changes that the answer says it has made besides those asked for. `timeline` makes none by itself.
+    func addedChanges(to asked: [String]) -> [String] {
+        guard !asked.contains(where: { $0.hasPrefix("pdb") }),
+            let budget = alternative?.settings.first(where: { $0.name == "PodDisruptionBudget" })
+        else { return [] }
+        return ["pdb=\(budget.after.filter(\.isNumber))"]
+    }
+
     /// The fraction of the year in which the loss of a worker or zone is fatal after the change; nil for other events.
     func exposure(to event: String) -> Double? {
         let names: [String: DiffResult.YearFigure.Name] = ["lose-worker": .workerExposure, "lose-zone": .zoneExposure]

@@ -101,10 +101,14 @@ final class LawSession {
             FigureLaw(session: self).check(side)
             try JudgeLaw(session: self).compareWithOverview(side)
             guard let figure = side.askedEvent else { continue }
-            CauseLaw(session: self, claim: EventClaim(figure.id, figure.after), changes: changes).check()
+            let simulated: [String] = changes + side.addedChanges(to: changes)
+            CauseLaw(session: self, claim: EventClaim(figure.id, figure.after), changes: simulated).check()
             if let fix { try FixLaws(session: self, question: single, side: side, fix: fix, screen: screen).check() }
         }
-        guard !question.event.isEmpty, !question.isList else { return }
+        if question.isList {
+            return try ListLaw(session: self, question: question, screen: screen).check(answer.result.clusters)
+        }
+        guard !question.event.isEmpty else { return }
         guard question.changes.isEmpty else {
             return try JudgeLaw(session: self).compareRegressions(answer.result, changes: question.changes)
         }
