@@ -53,8 +53,8 @@ package struct ChosenFix {
             }
             let limit: String = Phrase.setting(event.limit)
             return event.result.downtime.p99.value <= event.limit
-                ? "The cluster needs no change: the default limit is \(limit)."
-                : "The cluster needs no change, although the slowest runs take over \(limit): "
+                ? "This event needs no change to the cluster: its default limit is \(limit)."
+                : "This event needs no change to the cluster, although its slowest runs take over \(limit): "
                     + "\(event.result.kind.unavoidableDelay)."
         }
         if lab.hasExcludedParts { return "No allowed step helps. Without --patch and --skip, more changes are tried." }

@@ -149,7 +149,7 @@ struct WhatIfAnswer {
                 !$0.differs && $0.first.before.isDown == true && $0.first.after.isDown == true
             }
             sentences.append(
-                sentence("Rarely DOWN before or after the change, perhaps by chance") { row in
+                sentence("DOWN in a few runs either before or after the change, perhaps by chance") { row in
                     !row.differs && row.figures.contains { $0?.after.isDown != $0?.before.isDown }
                 })
         }
