@@ -81,6 +81,16 @@ struct AnswerLawTests {
         #expect(try session.whatIf(question.words).result.clusters[0].addedChanges(to: question.changes) == ["pdb=2"])
     }
 
+    @Test func aHarmfulChoiceFromAListIsFound() throws {
+        let session = try LawSession(LawCluster.shipped[0], seed: 0, tally: LawTally())
+        let question = LawQuestion(changes: ["timeout=2s,8s"])
+        let answer: LawAnswer<DiffResult> = try session.whatIf(question.words)
+        var sides: [DiffResult.Cluster] = answer.result.clusters
+        sides[1].alternative?.fix = EventFix(text: "Choose timeout=8s: nothing gets worse.")
+        try ListLaw(session: session, question: question, screen: LawScreen(answer)).check(sides)
+        #expect(session.tally.breaches.contains { $0.contains("timeout=8s is favoured") })
+    }
+
     @Test func falseClaimsAreFound() throws {
         let tally = LawTally()
         let session = try LawSession(LawCluster.shipped[0], seed: 0, tally: tally)

@@ -101,8 +101,9 @@ final class LawSession {
             FigureLaw(session: self).check(side)
             try JudgeLaw(session: self).compareWithOverview(side)
             guard let figure = side.askedEvent else { continue }
-            let simulated: [String] = changes + side.addedChanges(to: changes)
-            CauseLaw(session: self, claim: EventClaim(figure.id, figure.after), changes: simulated).check()
+            let added: [String] = side.addedChanges(to: changes)
+            tally.expect(added.isEmpty || screen.mentions("PodDisruptionBudget"), .nothingHidden, "it hides \(added)")
+            CauseLaw(session: self, claim: EventClaim(figure.id, figure.after), changes: changes + added).check()
             if let fix { try FixLaws(session: self, question: single, side: side, fix: fix, screen: screen).check() }
         }
         if question.isList {

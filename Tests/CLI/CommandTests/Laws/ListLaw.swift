@@ -2,6 +2,11 @@ import Results
 
 /// "A fix is honest", for a list of values: the answer ends with advice, and a value that it favours harms no event.
 struct ListLaw {
+    /// Advice in any other form breaks the law, so that a new wording can't escape the check.
+    private static let forms: [String] = [
+        "Choose ", "The choice depends on ", "Keep today's value", "None is needed", " before you reach ",
+    ]
+
     let session: LawSession
     let question: LawQuestion
     let screen: LawScreen
@@ -9,21 +14,26 @@ struct ListLaw {
     func check(_ sides: [DiffResult.Cluster]) throws {
         guard sides.contains(where: { $0.alternative?.obstacle == nil }) else { return }
         let advice: String = sides.last?.alternative?.fix?.text ?? ""
-        session.tally.expect(!advice.isEmpty && screen.mentions(advice), .fixIsHonest, "the list ends without advice")
+        let isAdvice: Bool = Self.forms.contains { advice.contains($0) }
+        session.tally.expect(isAdvice && screen.mentions(advice), .fixIsHonest, "the list ends with \"\(advice)\"")
         for side in sides {
-            guard let label = side.alternative?.label, Self.favours(label, in: advice) else { continue }
+            guard let value = side.alternative, Self.favours(value.shortLabel, in: advice) else { continue }
             var worse: Set<String> = side.worseEvents
-            // With the default runs, the value alone is judged on another sample.
+            // The value alone is judged on the same sample only if the number of runs is given.
             if !session.hasDefaultRuns {
-                let alone: Set<String> = try session.whatIf([label] + question.event).result.clusters[0].worseEvents
-                worse.formUnion(alone)
+                let alone: DiffResult.Cluster = try session.whatIf([value.label] + question.event).result.clusters[0]
+                let others: Set<String> = alone.worseEvents
+                worse.formUnion(others)
             }
-            session.tally.expect(worse.isEmpty, .fixIsHonest, "\(label) is favoured, but harms \(worse.sorted())")
+            session.tally.expect(worse.isEmpty, .fixIsHonest, "\(value.label) is favoured, but harms \(worse.sorted())")
         }
     }
 
     private static func favours(_ label: String, in advice: String) -> Bool {
-        if let safe = advice.firstMatch(of: #/copes with (.+?)\. /#) { return safe.1.contains(label) }
+        if advice.hasPrefix("None is needed") { return true }
+        if let safe = advice.firstMatch(of: #/copes with (.+?)\. /#) {
+            return String(safe.1).replacing(",", with: "").spacedWords.contains(label)
+        }
         return ["Choose \(label):", "\(label) gains the most", "\(label) costs less"].contains { advice.contains($0) }
     }
 }
