@@ -54,7 +54,8 @@ trials: $(PROGRAM) package-dependencies
 	@exec python3 -B Tests/System/Trials/main.py "$(REHEARSE)" "$(TRIALS)" $(ON:%=--on %) $(if $(SEEDS),--seeds "$(SEEDS)") \
 		$(RATE:%=--rate %) $(JOBS:%=--jobs %) $(LARGE_JOBS:%=--large-jobs %) $(if $(KINDS),--kinds $(KINDS)) \
 		$(if $(SERVER),--server "$(SERVER)") $(if $(BASELINE),--baseline "$(BASELINE)") \
-		$(if $(DRILL),--drill "$(DRILL)") $(if $(REFORECAST),--reforecast) $(if $(REPLAY),--replay)
+		$(if $(DRILL),--drill "$(DRILL)") $(if $(filter-out 0,$(REFORECAST)),--reforecast) \
+		$(if $(filter-out 0,$(REPLAY)),--replay)
 
 ## trials-test: Forecast a few saved trials again, and test the scoring. Needs no server.
 trials-test: $(PROGRAM) package-dependencies

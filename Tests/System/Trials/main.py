@@ -24,7 +24,7 @@ def seeds(text: str) -> list[int]:
     for part in re.split(r"[,\s]+", text.strip()):
         match = re.fullmatch(r"(\d+)(?:-(\d+))?", part)
         if not match or not (span := range(int(match[1]), int(match[2] or match[1]) + 1)):
-            raise argparse.ArgumentTypeError(f'"{part}" is neither a number nor a range such as 1-12')
+            raise argparse.ArgumentTypeError(f'"{part}" is neither a number nor an ascending range such as 1-12')
         numbers.update(span)
     return sorted(numbers)
 
