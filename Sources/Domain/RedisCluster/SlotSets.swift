@@ -22,6 +22,21 @@ package struct SlotLayout: Sendable, Equatable {
         order = parts.indices.sorted { parts[$0].lowerBound < parts[$1].lowerBound }
     }
 
+    /// The length of the text of these parts. Neighbouring parts are one range, and each end of a range follows a blank
+    /// or a hyphen.
+    fileprivate func textLength(ofParts containsPart: [Bool]) -> Int {
+        func length(of slot: Int) -> Int { 1 + String(slot).utf8.count }
+        var sum: Int = 0
+        for index in order.indices where containsPart[order[index]] {
+            let part: ClosedRange<Int> = parts[order[index]]
+            let startsRange: Bool = index == 0 || !containsPart[order[index - 1]]
+            let endsRange: Bool = index + 1 == order.count || !containsPart[order[index + 1]]
+            if startsRange { sum += length(of: part.lowerBound) }
+            if endsRange { sum += length(of: part.upperBound) }
+        }
+        return sum
+    }
+
     package static let slotCount = 16384
 
     /// One part per master, rounded as `redis-cli --cluster create` does (clusterManagerCommandCreate).
@@ -52,6 +67,8 @@ package struct SlotSets: Sendable {
     private var members: [[Bool]]
     /// By set: the parts from its first to its last.
     private var spans: [Range<Int>] = [0..<0]
+    /// By set: see `textLength(of:)`.
+    private var textLengths: [Int] = [0]
     /// Never read. It makes the compiler pass this struct by address instead of copying it for each call.
     private let passedByAddress = PassedByAddress()
 
@@ -68,21 +85,8 @@ package struct SlotSets: Sendable {
     /// A range that includes all parts of a set. It is usually a single part.
     package func span(of set: SlotSetID) -> Range<Int> { spans[Int(set)] }
 
-    /// The sum of `value` over the first and the last slot of each range of a set. Neighbouring parts are one range.
-    /// It is used to compute the length of a set's text, such as `0-5460 10923-16383`, without building the text.
-    package func sumOverEnds(of set: SlotSetID, _ value: (Int) -> Int) -> Int {
-        let containsPart = members[Int(set)]
-        let order = layout.order
-        var sum = 0
-        for index in order.indices where containsPart[order[index]] {
-            let part = layout.parts[order[index]]
-            let startsRange: Bool = index == 0 || !containsPart[order[index - 1]]
-            let endsRange: Bool = index + 1 == order.count || !containsPart[order[index + 1]]
-            if startsRange { sum += value(part.lowerBound) }
-            if endsRange { sum += value(part.upperBound) }
-        }
-        return sum
-    }
+    /// The length of a set in nodes.conf, such as ` 0-5460 10923-16383`, with the blank before it.
+    package func textLength(of set: SlotSetID) -> Int { textLengths[Int(set)] }
 
     /// The parts of a set, ascending.
     package func parts(of set: SlotSetID) -> [Int] { span(of: set).filter { contains(set, $0) } }
@@ -101,6 +105,7 @@ package struct SlotSets: Sendable {
         changed[part] = present
         members.append(changed)
         spans.append(Self.span(of: changed))
+        textLengths.append(layout.textLength(ofParts: changed))
         return SlotSetID(members.count - 1)
     }
 
@@ -125,12 +130,14 @@ package struct SlotSets: Sendable {
     package mutating func removeAll() {
         members.removeSubrange(1...)
         spans.removeSubrange(1...)
+        textLengths.removeSubrange(1...)
         guard layout.parts.count != original.parts.count else { return }
         layout = original
         members[0] = [Bool](repeating: false, count: layout.parts.count)
     }
 
     /// Splits off the first `count` slots of `part` as a new part, which joins every set that contains `part`.
+    /// The sets keep their slots, and so their text.
     mutating func cut(_ part: Int, first count: Int) {
         layout.cut(part, first: count)
         for set in members.indices { members[set].append(members[set][part]) }

@@ -50,7 +50,9 @@ package struct RejoinScript {
         guard let callIndex = code.firstRange(of: expectedCode)?.upperBound, code.indices.contains(callIndex),
             code[callIndex] == "rejoin" || code[callIndex].hasPrefix("rejoin;")
         else { return nil }
-        let assignment = code.lazy.compactMap { $0.prefixMatch(of: #/service=(?<name>[a-z0-9-]+) /#) }.first
+        let assignment = code.filter { $0.hasPrefix("service=") }.compactMap {
+            $0.prefixMatch(of: #/service=(?<name>[a-z0-9-]+) /#)
+        }.first
         return assignment.map { String($0.name) }
     }
 

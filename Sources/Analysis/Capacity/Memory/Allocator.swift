@@ -1,5 +1,3 @@
-import Glibc
-
 /// The bytes that jemalloc uses for a request. It has four size classes per doubling
 /// (jemalloc, include/jemalloc/internal/sc.h).
 ///
@@ -18,7 +16,7 @@ package struct Allocator: Sendable, Equatable {
     package func usable(_ bytes: Double) -> Double {
         if bytes <= 8 { return 8 }
         if bytes <= quantum * 8 { return (bytes / quantum).rounded(.up) * quantum }
-        let spacing = exp2(floor(log2(bytes - 1)) - 2)
+        let spacing: Double = (bytes - 1).binade / 4
         return (bytes / spacing).rounded(.up) * spacing
     }
 

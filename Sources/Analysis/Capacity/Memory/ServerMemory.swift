@@ -96,7 +96,10 @@ package struct ServerMemory: Sendable {
     package var resyncBuffer: Double { streamPerSecond * resync.seconds }
 
     /// The memory breakdown for each state, starting with the steady state.
-    package var stacks: [MemoryStack] { states.map(stack) }
+    package var stacks: [MemoryStack] {
+        let steady: [MemoryStack.Part] = Self.nonEmpty(steadyParts)
+        return states.map { MemoryStack(state: $0, parts: steady + Self.nonEmpty(extraParts(in: $0))) }
+    }
 
     /// The peak resident bytes without any failure: during an AOF rewrite or snapshot, if these are configured.
     var routinePeak: Double { stack(states.first { $0 == .rewrite || $0 == .snapshot } ?? .steady).resident }
@@ -125,20 +128,23 @@ package struct ServerMemory: Sendable {
     }
 
     package func stack(_ state: MemoryState) -> MemoryStack {
-        let extra: Parts =
-            switch state {
-            case .steady: []
-            case .doubling: [("the next hash table", keyspace.nextDoubling)]
-            case .rewrite, .snapshot: forkParts(during: streamPerSecond * childSeconds) + newFile
-            case .resync where isMaster:
-                Self.larger(
-                    masterResyncPartsWithChild(streamPerSecond * resync.childSeconds), masterResyncParts(resyncBuffer))
-            case .resync: replicaResyncParts(resyncBuffer)
-            }
-        let parts = (steadyParts + extra).filter { $0.bytes > 0 }.map {
-            MemoryStack.Part(name: $0.name, bytes: $0.bytes)
+        MemoryStack(state: state, parts: Self.nonEmpty(steadyParts + extraParts(in: state)))
+    }
+
+    private func extraParts(in state: MemoryState) -> Parts {
+        switch state {
+        case .steady: []
+        case .doubling: [("the next hash table", keyspace.nextDoubling)]
+        case .rewrite, .snapshot: forkParts(during: streamPerSecond * childSeconds) + newFile
+        case .resync where isMaster:
+            Self.larger(
+                masterResyncPartsWithChild(streamPerSecond * resync.childSeconds), masterResyncParts(resyncBuffer))
+        case .resync: replicaResyncParts(resyncBuffer)
         }
-        return MemoryStack(state: state, parts: parts)
+    }
+
+    private static func nonEmpty(_ parts: Parts) -> [MemoryStack.Part] {
+        parts.compactMap { $0.bytes > 0 ? MemoryStack.Part(name: $0.name, bytes: $0.bytes) : nil }
     }
 
     /// How many bytes of the replication stream may accumulate before each phase of a full resync exceeds a limit.

@@ -105,7 +105,7 @@ extension ClusterSimulation {
             timeoutComputedAt = time
             // `todo` has the flags for clusterBeforeSleep. Reading `rawValue` avoids a copy of the whole node.
             if nodes[p].todo.rawValue != 0, !isLoadingRDB(p) { perform(.beforeSleep, p, &time) }
-            if storage.appends { flushAppendOnly(p, &time) }
+            if storage.appends, !storage.hasSyncedThisSecond(p, at: time) { flushAppendOnly(p, &time) }
             if queues.outgoing.isEmpty { break }
             flush(p, at: time)
         }

@@ -92,6 +92,14 @@ extension Storage {
         return hasSlowFsync || server.outages.contains { $0.hits[p] && time < $0.resumes }
     }
 
+    /// Whether everysec has nothing left to do in the current second, as in most iterations of the event loop.
+    @inline(__always)
+    func hasSyncedThisSecond(_ p: Int, at time: Int64) -> Bool {
+        guard appendFsync == .everysec, !isWritePostponed(p) else { return false }
+        let lastSynced: Int64 = min(logs[p].appendSecond, logs[p].fsyncSecond)
+        return logs[p].fsyncEnds <= time && time < start(ofSecond: lastSynced + 1, p)
+    }
+
     /// flushAppendOnlyFile, at the end of a loop iteration and, for a postponed write, in serverCron.
     ///
     /// - Parameter isWritten: whether the server receives writes, from clients or from its master.

@@ -31,7 +31,7 @@ extension ClusterSimulation {
         length += digits(source.configEpoch)
         let isDisconnected = peer.link == .none && !peer.flags.has(.myself)
         length += isDisconnected ? "disconnected".utf8.count : "connected".utf8.count
-        return length + slotsLength(peer.slots)
+        return length + bus.slots.textLength(of: peer.slots)
     }
 
     /// The length of each combination of flags, by its raw value.
@@ -39,11 +39,6 @@ extension ClusterSimulation {
         var length = 0
         for (flag, word) in NodeFlags.printed where flag.rawValue & rawValue != 0 { length += word.utf8.count + 1 }
         return length == 0 ? "noflags".utf8.count : length - 1
-    }
-
-    /// Each end of a slot range follows a blank or a hyphen.
-    private func slotsLength(_ set: SlotSetID) -> Int {
-        set == SlotSets.empty ? 0 : bus.slots.sumOverEnds(of: set) { 1 + digits($0) }
     }
 
     private func digits(_ value: some BinaryInteger) -> Int {
