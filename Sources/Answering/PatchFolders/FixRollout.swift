@@ -183,7 +183,8 @@ package struct FixRollout {
         // These pods have claims already. `RolloutBuilder` limits their undo with `oneWay`.
         case .replacingServers where volumes != nil: break
         case .replacingServers, .byHand:
-            plan.irreversible = "the old pods have no claims, so they would come back without their data"
+            plan.irreversible =
+                "the old pods keep their files outside claims, so they would come back without their data"
         case .losingFiles: plan.irreversible = "the pods would lose their files in another restart"
         case .none, .controlled, .byOperator, .uncontrolled: break
         }

@@ -71,7 +71,7 @@ enum RolloutMethod: Equatable {
             "The operator restarts every pod in its own way, which Rehearse can't hold back\(cost ?? "")."
         case .uncontrolled: "Kubernetes restarts every pod once, which Rehearse can't hold back\(cost ?? "")."
         case .losingFiles(let canAddClaims):
-            "WARNING: applying this restarts every pod, and the pods lose their files on restart: "
+            "WARNING: applying this restarts every pod, and a restarted pod loses nodes.conf: "
                 + (canAddClaims ? "add claims first." : "move the data to a new cluster with volumes instead.")
         }
     }

@@ -300,8 +300,8 @@ extension KubernetesDeployment {
     /// `kubectl rollout restart` replaces no pod under OnDelete, and none below a partition.
     fileprivate var restartsEveryPod: Bool { roster.sets.allSatisfy(\.rollsOutByItself) }
 
-    /// The readers give a StorageClass that the input lacks the provisioner "unknown".
     fileprivate var hasUnknownStorage: Bool {
-        objects.persistentVolumes.isEmpty && objects.storageClasses.contains { $0.provisioner == "unknown" }
+        objects.persistentVolumes.isEmpty
+            && objects.storageClasses.contains { $0.provisioner == StorageClass.unknownProvisioner }
     }
 }

@@ -146,6 +146,16 @@ extension Action {
         default: nil
         }
     }
+    /// The same loss, if the worker, server or storage is back after this many ns; nil for other actions.
+    package func ending(after duration: Int64) -> Action? {
+        switch self {
+        case .crashNode(let target, nil): .crashNode(target, duration: duration)
+        case .cutNode(let target, nil): .cutNode(target, duration: duration)
+        case .freeze(let target, nil): .freeze(target, duration: duration)
+        case .nfs(let fault, let target, nil): .nfs(fault, target, duration: duration)
+        default: nil
+        }
+    }
     /// The workers that it drains.
     package var drainedWorkers: [String] { if case .drain = self { workers } else { [] } }
     /// The workers that the action names.

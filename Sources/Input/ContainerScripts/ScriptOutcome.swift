@@ -9,6 +9,8 @@ package struct ScriptOutcome {
     /// The refused command that ends the script, or keeps it from starting its server.
     package private(set) var fatal: ShellRun.Refusal?
     package let refusals: [ShellRun.Refusal]
+    /// A variable that the manifests don't set, and for whose lack the script may exit. The image could set it.
+    package let neededVariable: String?
     /// Whether a program such as gosu runs a command as another user.
     package let switchesUser: Bool
     package let commands: [ShellRun.Command]
@@ -25,6 +27,7 @@ package struct ScriptOutcome {
         actual.refusals.obstacle = obstacle
         let hasFailed = actual.call(ShellRun.Call(words: words[...])) == .failure
         refusals = actual.refusals.all
+        neededVariable = actual.refusals.neededVariable
         switchesUser = actual.switchesUser
         commands = actual.commands
         guard let last = refusals.last else { return }

@@ -9,6 +9,7 @@ extension ShellRun {
         _ otherwise: [ShellScript.Statement]
     ) -> ExitStatus {
         var branches = BranchMerger(process)
+        defer { refusals.testedVariable = nil }
         for arm in arms {
             // `runProgram` sets this while the condition runs.
             lastConditionExcludesMaster = false
@@ -75,6 +76,7 @@ extension ShellRun {
         _ subject: ShellScript.Word, _ arms: [(patterns: [ShellScript.Word], body: [ShellScript.Statement])]
     ) -> ExitStatus {
         let subject = value(of: subject.text)
+        refusals.testedVariable = nil
         var branches = BranchMerger(process)
         for arm in arms {
             // Nil if the arm may or may not match.

@@ -286,12 +286,15 @@ extension ShellRun {
             return .failure
         }
         if matchesNonMasterRole(name, call) { lastConditionExcludesMaster = true }
+        if name != "echo", name != "printf" { refusals.testedVariable = nil }
         switch name {
         case "true", ":": return .success
         case "false": return .failure
         case "test", "[", "[[":
-            return ShellTest(isEmpty: { [self] in isEmpty($0) }, exists: { [self] in exists($0) }).exitStatus(
-                Array(call.words))
+            let test = ShellTest(isEmpty: { [self] in isEmpty($0) }, exists: { [self] in exists($0) })
+            let status: ExitStatus = test.exitStatus(Array(call.words))
+            if refusals.obstacle != nil { noteTest(call.words, status) }
+            return status
         case "redis-cli", "valkey-cli", "redis-trib.rb":
             return ClientCall(call.words, input: nil).changesCluster ? .likelySuccess : .undecided
         case _ where ShellPrograms.seldomFails(name): return .likelySuccess

@@ -70,6 +70,10 @@ extension ShellRun {
         var all: [Refusal] = []
         /// The exits with an error that the trace has reached, including conditional ones.
         var errorExits = 0
+        /// The variable that the last test found unset, as long as only messages have followed that test.
+        var testedVariable: String?
+        /// The first such variable for whose lack the script exits with an error.
+        var neededVariable: String?
     }
 
     /// Whether one of the writes fails. Records the first that does.
@@ -105,6 +109,15 @@ extension ShellRun {
         refusals.errorExits += 1
     }
 
+    /// Remembers a variable that a test has found unset, in case the script exits because of it.
+    mutating func noteTest(_ words: ArraySlice<String>, _ status: ExitStatus) {
+        let names: [String] = words.filter { $0.hasPrefix("$") && isEmpty($0) == true }.map(ShellText.name)
+        let isDecided: Bool = status == .success || status == .failure
+        refusals.testedVariable = names.first { name in
+            isDecided && knownValue(name) == nil && !Self.shellVariables.contains(where: name.hasPrefix)
+        }
+    }
+
     /// Applies `set -e` to a command that fails because it was refused.
     mutating func exitingOnError(_ body: (inout Self) -> ExitStatus) -> ExitStatus {
         let earlierRefusals = refusals.all.count
@@ -118,6 +131,7 @@ extension ShellRun {
     /// - Parameter isCertain: false if the exit status may be 0, as for `exit` without an argument.
     mutating func exitWithError(isCertain: Bool = true) {
         refusals.errorExits += 1
+        if isCertain, refusals.neededVariable == nil { refusals.neededVariable = refusals.testedVariable }
         leave(.process)
         if isCertain, exit == .process, !refusals.all.isEmpty { process.hasFailed = true }
     }

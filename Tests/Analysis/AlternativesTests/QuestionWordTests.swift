@@ -69,6 +69,14 @@ struct QuestionWordTests {
         #expect(question.hints == ["You meant workers, not wokers.", "You meant lose-worker, not lose-wroker."])
     }
 
+    @Test func aMisspeltParameterGetsASuggestion() throws {
+        let today = try ClusterInput([Self.reference]).read()
+        let error = #expect(throws: QuestionError.self) {
+            try WhatIfQuestion.parse(["kill-master", "then", "kill-master", "aftr=20s"], about: today)
+        }
+        #expect(error?.correctedWords.last == "after=20s")
+    }
+
     @Test func releasedKeysOfSetKeepTheirMeaning() throws {
         let model = try ClusterInput([Self.reference], overrides: ["timeout=300", "cluster.workers=3"]).read().model
         #expect(model.conf.nodeTimeout == 5000)

@@ -243,6 +243,8 @@ struct FindingTests {
         try model.replace(
             "terminationGracePeriodSeconds: 20", by: "terminationGracePeriodSeconds: 5", in: "kubernetes/redis.yaml")
         #expect(has(try findings(model), "terminationGracePeriodSeconds is 5 and shutdown-timeout is 10"))
+        // Before 7.0, a server does not wait for its replicas.
+        #expect(!has(try findings(model, ["engine=redis:6.2"]), "shutdown-timeout"))
     }
 
     @Test func ofALivenessProbe() throws {

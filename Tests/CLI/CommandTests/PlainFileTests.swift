@@ -4,10 +4,10 @@ import Testing
 @Suite("Manifests as people keep them")
 struct PlainFileTests {
     /// Without Nodes, pods or a namespace.
-    private static let servers: String = ClusterDump(workers: 1, directives: ["appendonly yes"], hasPods: false).text
+    static let servers: String = ClusterDump(workers: 1, directives: ["appendonly yes"], hasPods: false).text
         .split(separator: "---\n").dropFirst().joined(separator: "---\n")
 
-    private func run(_ line: String, beside other: String = "", servers: String = servers) throws -> Tool.Result {
+    func run(_ line: String, beside other: String = "", servers: String = servers) throws -> Tool.Result {
         let scratch = try Scratch()
         try scratch.write("app/servers.yaml", servers)
         try scratch.write("app/other.yaml", other)

@@ -13,7 +13,7 @@ extension ServerSet {
         for case .sleep(let time, let afterFailover) in stop.hook where !(afterFailover && hasHandedOver) {
             sleep += time / 1_000_000_000
         }
-        guard grace - sleep <= model.conf.shutdownTimeoutSeconds else { return [] }
+        guard model.engine.rules.waitsForReplicas, grace - sleep <= model.conf.shutdownTimeoutSeconds else { return [] }
         let slept = sleep > 0 ? ", of which its preStop hook sleeps \(sleep) s," : ""
         return [
             Finding(

@@ -90,7 +90,9 @@ extension Proposals {
         var title = "Add a PodDisruptionBudget with maxUnavailable \(limit)"
         if deployment.hasPDB {
             // An operator would undo a change of its own PodDisruptionBudget.
-            guard workerBudget?.isRaise == true, deployment.resource == nil else { return nil }
+            let pods: Int = deployment.roster.count
+            let allowsNone: Bool = deployment.soleBudget?.allowedDisruptions(healthy: pods, expected: pods) == 0
+            guard allowsNone || workerBudget?.isRaise == true, deployment.resource == nil else { return nil }
             title = "Raise the PodDisruptionBudget to maxUnavailable \(limit), so that drains finish"
         }
         return Proposal(

@@ -123,7 +123,8 @@ struct PerPodClaims {
             StorageKind(driver: $0.provisioner) == .disk
         }
             ?? StorageClass(
-                name: "default", provisioner: "unknown", bindingMode: .waitForFirstConsumer, isDefault: true)
+                name: "default", provisioner: StorageClass.unknownProvisioner, bindingMode: .waitForFirstConsumer,
+                isDefault: true)
     }
 
     // MARK: Steps

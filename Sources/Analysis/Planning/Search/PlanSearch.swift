@@ -204,6 +204,11 @@ struct PlanSearch {
         _ = try board.score(of: baseline)
         let furthest = try board.best(of: [baseline] + tried, countingRegressions: false)
         let furthestScore = try board.score(of: furthest)
+        guard furthest !== baseline else {
+            // Every other layout does more harm than good, but settings may still help with today's.
+            let settings: Candidate = try withoutRegressions(pool[withSettings(baseline.recipe)], &board)
+            return (try board.best(of: [baseline, settings], countingRegressions: true), nil)
+        }
         guard let regression = furthestScore.regressions.first else { return (furthest, nil) }
         let repaired = [try withoutRegressions(furthest, &board), try withoutRegressions(tried[0], &board)]
         let best = try board.best(of: [baseline] + tried + repaired, countingRegressions: true)

@@ -1,4 +1,5 @@
 import Assessment
+import ClusterModel
 import Statistics
 import Survival
 import SystemModel
@@ -45,6 +46,26 @@ struct EventRecovery {
             at: worst.at,
             recovered: worst.recovered, outage: worst.outage, setting: worst.setting, remedies: worst.remedies,
             bySubject: bySubject)
+    }
+
+    /// Whether writes usually stay stopped even if the lost part returns, as they do if its servers lose nodes.conf.
+    func outlastsFault(_ result: FaultResult) throws(Interrupted) -> Bool {
+        let fault: Fault = result.runs[0].fault
+        let model: SystemModel =
+            fault.kinds.contains(where: \.needsWrites) ? assessment.model.underLoad : assessment.model
+        // Kubernetes evicts a lost worker's pods after about six minutes, and their emptyDirs go with them.
+        let absence: Int64 = (fault.kind.dependsOnPlacement ? 7 : 1) * InterventionSearch.delay
+        var scenario: Scenario = StandardFaults(model).scenario(of: fault, horizon: absence + model.standardHorizon)
+        for index in scenario.timeline.indices {
+            let action: Action = scenario.timeline[index].action
+            scenario.timeline[index].action = action.ending(after: absence) ?? action
+        }
+        guard scenario.timeline.contains(where: { $0.action.duration == absence }) else { return false }
+        guard let outcomes = assessment.effort.outcomes(model, scenario, count: SampleSize(model).pilotRuns) else {
+            throw Interrupted()
+        }
+        let endless: Int = outcomes.count { !$0.anySlotOutage.isFinite }
+        return Double(endless) > 0.5 * result.endless * Double(outcomes.count)
     }
 
     private func intervention(after result: FaultResult) throws(Interrupted) -> Intervention? {

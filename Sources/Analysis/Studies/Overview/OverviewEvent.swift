@@ -42,6 +42,8 @@ package struct OverviewEvent: Sendable {
     package let drift: Drift?
     /// The operator's action that ends the downtime, if it does not end by itself.
     package internal(set) var rescue: Intervention?
+    /// Writes don't resume even if the failed component returns. It is set together with `rescue`.
+    var outlastsFault: Bool = false
     package internal(set) var fix: Fix?
 
     /// The result with all advised changes applied.
@@ -67,6 +69,9 @@ package struct OverviewEvent: Sendable {
 
     /// The failed component stays away, and writes may resume when it returns.
     package var isLasting: Bool { result.faults[0].isLasting }
+
+    /// No command ends the downtime, but the return of the failed component does.
+    package var endsWithFault: Bool { isLasting && rescue == nil && !outlastsFault }
 
     /// The reason why an event is DOWN or WARN, the worst first.
     package enum Problem: Sendable, Equatable {

@@ -110,6 +110,11 @@ package struct OverviewStudy: Sendable {
             return try EventRecovery(assessment: assessment).intervention(for: event)
         }
         for index in events.indices { events[index].rescue = rescues[index] }
+        let outlasts: [Bool] = try assessment.effort.concurrently(events) { [self] event -> Bool in
+            guard event.endsWithFault, event.result.endless > 0 else { return event.outlastsFault }
+            return try EventRecovery(assessment: assessment).outlastsFault(event.result)
+        }
+        for index in events.indices { events[index].outlastsFault = outlasts[index] }
     }
 
     /// - Parameter fixes: one per element of `events`; nil if the plan does not improve that event.

@@ -197,7 +197,10 @@ package struct OverviewHeadline {
     }
 
     private func duration(_ event: OverviewEvent) -> String {
-        if event.result.isDown { return untilClause(event) }
+        if event.result.isDown {
+            let isAlways: Bool = event.result.endless > 0.9 || !placementSuffix(event).isEmpty
+            return untilClause(event) + (isAlways ? "" : " in \(Phrase.percent(event.result.endless)) of runs")
+        }
         // The runs may lack the placements that are fatal.
         let risk: String = placementSuffix(event).isEmpty ? "" : ", or perhaps \(untilClause(event))"
         return "for \(Phrase.workingTime(event.result.downtime.p50.value))\(risk)"
@@ -205,7 +208,7 @@ package struct OverviewHeadline {
 
     /// Says what ends the downtime: the return of the lost resource, or a manual recovery.
     private func untilClause(_ event: OverviewEvent) -> String {
-        event.rescue == nil && event.isLasting ? "until it is back" : "until you act"
+        event.endsWithFault ? "until it is back" : "until you act"
     }
 
     /// The state that an event leaves, or the action that ends it; nil if there is nothing to say.

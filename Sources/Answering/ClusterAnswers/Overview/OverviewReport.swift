@@ -318,7 +318,7 @@ package struct OverviewReport {
             return "each shard takes \(Phrase.amount(model.environment.load)) writes a second (--set demand.writes)"
         }
         guard let fullest = model.fullest else {
-            return "the dataset is empty, since no limit bounds it (set demand.keys)"
+            return "the dataset is empty, since no memory limit bounds it (set demand.keys)"
         }
         return "the times are for an empty dataset, and a full one was tried with "
             + "\(Phrase.amount(fullest.environment.load)) writes a second per shard (set demand.keys and demand.writes)"
@@ -350,7 +350,7 @@ extension ClusterOverview.Event.Ending {
             self = .never
         } else if !event.result.isDown {
             self = .alone
-        } else if event.rescue == nil, event.isLasting {
+        } else if event.endsWithFault {
             self = .withTheFault
         } else {
             self = .afterAction

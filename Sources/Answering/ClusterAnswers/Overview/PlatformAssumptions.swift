@@ -1,3 +1,4 @@
+import Kubernetes
 import Results
 import SystemModel
 import Wording
@@ -15,6 +16,7 @@ struct PlatformAssumptions {
     var all: [EvidenceGap] {
         let texts: [(id: String, text: String?)] = [
             ("dnsCache", dnsCache), ("upgrades", upgrades), ("spotNotice", spotNotice), ("nfsServer", nfsServer),
+            ("storageClass", storageClass),
         ]
         return texts.compactMap { id, text in
             text.map { EvidenceGap(id: id, text: $0, command: nil) }
@@ -32,6 +34,16 @@ struct PlatformAssumptions {
         let count: Int = model.kubernetes?.nfsServers.count ?? 1
         let claim: String = count > 1 ? "the \(count) NFS servers fail together" : "the NFS server is one host"
         return "\(claim) (if it fails over, --set \(NFSService.setting)=redundant)"
+    }
+
+    /// A class with a name of its own may as well be local, or NFS.
+    private var storageClass: String? {
+        guard let deployment = model.kubernetes else { return nil }
+        let claimed: [String?] = deployment.roster.sets.flatMap(\.volumeClaimTemplates).map(\.storageClass)
+        let unknown: StorageClass? = deployment.objects.storageClasses.first {
+            $0.provisioner == StorageClass.unknownProvisioner && claimed.contains($0.name)
+        }
+        return unknown.map { "\($0.name) provides network disks (add that StorageClass)" }
     }
 
     private var dnsCache: String? {

@@ -231,12 +231,14 @@ package struct PlanReport {
             return "A pod is Pending. Fix that first: rehearse check says how."
         case .restartAll where after.kubernetes?.files.contains { $0.identity == .worker } == true:
             return "Pods may land on other workers than their hostPath files. That needs PersistentVolumes."
+        case .loseZone where after.model.shape.masters < 3, .loseWorker where after.model.shape.masters < 3:
+            return "That needs three masters."
+        case .loseZone where !after.model.shape.isReplicated, .loseWorker where !after.model.shape.isReplicated:
+            return "That needs replicas: see what-if replicas=+1."
         case .loseZone where !after.situations.isKnown, .loseWorker where !after.situations.isKnown:
             return "That depends on where the pods land and on their roles: run kubectl rehearse after the install."
         case .loseZone where after.faults(of: .loseZone).count < 3: return "That needs servers in three zones."
         case .loseWorker where after.kubernetes == nil: return "That needs servers on more hosts."
-        case .loseZone, .loseWorker:
-            return after.model.shape.masters < 3 ? "That needs three masters." : noFix
         case nil: return "No step that Rehearse knows gets further: rehearse availability lists the causes."
         default: return noFix
         }

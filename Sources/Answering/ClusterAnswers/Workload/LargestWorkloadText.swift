@@ -27,7 +27,10 @@ package struct LargestWorkloadText {
 
     /// "holds up to 9.10Gi of data, or about 60,000 requests a second"
     package var clause: String {
-        let data: String? = largest.data.map { "holds up to \(KubernetesUnits.approximate($0.amount)) of data" }
+        let data: String? = largest.data.map { bound in
+            let amount: String = "\(KubernetesUnits.approximate(bound.amount)) of data"
+            return bound.limit.kind == .agreed ? "claims space for \(amount)" : "holds up to \(amount)"
+        }
         let requests: String? = traffic.map { bound in
             let amount: String = Phrase.estimate(bound.amount)
             guard let ceiling = bound.ceiling else { return "serves about \(amount) requests a second" }
@@ -54,6 +57,7 @@ package struct LargestWorkloadText {
             bound.map { "More \(name) exceeds the \($0.limit.subject). Then \($0.limit.consequence)." }
         }
         let doubts: [String?] = [
+            model.model.defect.map { "As configured, \($0.rawValue): rehearse check says why." },
             Overload(model.model).map { "\($0.clause.capitalizedFirst)." },
             largest.knowsMemory ? nil : "Memory may run out first: the files state no limit for it, and no maxmemory.",
             largest.dataWithinRequest.map {
@@ -84,8 +88,9 @@ package struct LargestWorkloadText {
             return "UNKNOWN: no maxmemory or memory limit is stated, so data can fill a worker."
         }
         return largest.data.map {
-            "UNKNOWN: the \($0.limit.place) allows \(KubernetesUnits.approximate($0.amount)) of data in all. "
-                + "Add yours, as in --set data=1GB."
+            let amount: String = "\(KubernetesUnits.approximate($0.amount)) of data in all"
+            let bound: String = $0.limit.kind == .agreed ? "is sized for \(amount) (not enforced)" : "allows \(amount)"
+            return "UNKNOWN: the \($0.limit.place) \(bound). Add yours, as in --set data=1GB."
         }
     }
 }

@@ -344,6 +344,12 @@ private struct QuestionParser {
         }
         let words = Word.all.map(\.name) + ShortKey.all.map(\.name)
         let nearest = Suggestion.nearest(to: name, among: SettingName.known)
+        if nearest == nil, let event = latestEvent,
+            let parameter = Suggestion.nearest(to: name, among: Self.parameterNames.keys.sorted())
+        {
+            return question.error(
+                at: position, "that is no setting, and no parameter of \(event.name)", use: ["\(parameter)=\(value)"])
+        }
         let meant = nearest.flatMap { SettingName.meanings(of: $0, value: value).first }
         return question.error(
             at: position,

@@ -35,38 +35,27 @@ struct DiffFigures {
         var figure = Figure(
             id: id, kind: .event, words: id, before: cell(id, in: old), after: cell(id, in: new),
             differs: change != nil || incomparable.contains(id), verdict: change?.verdict)
-        let isInOld = old.events.contains { $0.id == id }
-        let isInNew = new.events.contains { $0.id == id }
-        if isInOld != isInNew { figure.differs = true }
-        if let before = old.events.first(where: { $0.id == id }), let after = new.events.first(where: { $0.id == id }),
-            OverviewDifference.beginsToLoseKeys(after, unlike: before)
-        {
-            figure.differs = true
+        let before: ClusterOverview.Event? = old.events.first { $0.id == id }
+        let after: ClusterOverview.Event? = new.events.first { $0.id == id }
+        guard let before, let after else {
+            if before != nil || after != nil { figure.differs = true }
+            if let change, figure.before.text == figure.after.text { figure.useTexts(of: change) }
+            return figure
         }
-        if change == nil, let before = old.events.first(where: { $0.id == id }),
-            let after = new.events.first(where: { $0.id == id }),
-            OverviewDifference.tradesTailForMedian(after, comparedWith: before)
-        {
+        if OverviewDifference.beginsToLoseKeys(after, unlike: before) { figure.differs = true }
+        if let change {
+            guard !figure.showsVerdict(of: change, from: before, to: after) else { return figure }
+            figure.dropBriefTexts()
+            // The tail or the roles that the event leaves have decided.
+            if Figure.Cell.remarks(on: before) == Figure.Cell.remarks(on: after) { figure.useTexts(of: change) }
+        } else if OverviewDifference.tradesTailForMedian(after, comparedWith: before) {
             figure.differs = true
             figure.hasLongerTail = true
+            figure.dropBriefTexts()
             for (cell, event) in [(\Figure.before, before), (\Figure.after, after)] {
                 let tail: String = Figure.Cell.tail(of: event)
                 if !figure[keyPath: cell].text.contains(tail) { figure[keyPath: cell].text += ", \(tail)" }
             }
-        }
-        // Neither the median nor the damage shows why an event that lets the roles drift is worse.
-        let isUnexplained: Bool =
-            change?.verdict == .worse && change?.becomesUndecided != true && figure.after.harm == nil
-            && figure.after.value ?? .infinity < figure.before.value ?? 0
-        if figure.hasLongerTail == true || isUnexplained || (change != nil && figure.before.brief == figure.after.brief)
-        {
-            figure.before.brief = nil
-            figure.after.brief = nil
-        }
-        // The short texts don't show every kind of difference.
-        if let change, figure.before.text == figure.after.text {
-            figure.before.text = change.before
-            figure.after.text = change.after
         }
         return figure
     }
@@ -128,6 +117,25 @@ struct DiffFigures {
                 id: Figure.firstLimitID, kind: .limit, words: "first capacity limit", before: before, after: after,
                 differs: before.text != after.text)
         ]
+    }
+}
+
+extension DiffResult.Figure {
+    /// Whether the brief texts, which have only the median and the damage, show why the event is better or worse.
+    fileprivate func showsVerdict(
+        of change: DiffResult.Change, from old: ClusterOverview.Event, to new: ClusterOverview.Event
+    ) -> Bool {
+        guard before.brief != after.brief else { return false }
+        // A sentence names the events that become undecided.
+        if change.becomesUndecided == true || before.harm != after.harm || old.ends != new.ends { return true }
+        return change.verdict == .worse
+            ? OverviewDifference.isSlower(new, than: old) : OverviewDifference.isSlower(old, than: new)
+    }
+
+    fileprivate mutating func dropBriefTexts() { (before.brief, after.brief) = (nil, nil) }
+
+    fileprivate mutating func useTexts(of change: DiffResult.Change) {
+        (before.text, after.text) = (change.before, change.after)
     }
 }
 

@@ -162,7 +162,7 @@ package struct OverviewDifference {
         )
     }
 
-    private static func isSlower(_ new: Event, than old: Event) -> Bool {
+    static func isSlower(_ new: ClusterOverview.Event, than old: ClusterOverview.Event) -> Bool {
         func median(_ event: Event) -> SampledFigure {
             let interval = event.downtime.intervals?.p50
             return SampledFigure(event.downtime.p50 ?? 0, low: interval?.low, high: interval?.high, scale: 1e-3)

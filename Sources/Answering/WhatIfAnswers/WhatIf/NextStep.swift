@@ -17,6 +17,8 @@ import Wording
 struct NextStep {
     var fix: EventFix?
     var command: String?
+    /// Of a list of values, the index of the one that the command follows.
+    var chosen: Int?
 
     /// One for each alternative. Of a list of values, the last has the advice on the whole list.
     static func all(after compared: [ComparedAlternative], _ question: WhatIfQuestion, _ asked: AskedCluster) throws
@@ -28,7 +30,8 @@ struct NextStep {
             compared.map(\.cluster), isChoice: question.changes.allSatisfy { $0.values.count == 1 || $0.isChoice })
         let command: String? =
             advisers[choice.index].pastObstacle?.command ?? asked.command(compared[choice.index].alternative.words)
-        return advisers.dropLast().map(\.pastObstacle) + [NextStep(choice.text, command)]
+        let advice = NextStep(fix: EventFix(text: choice.text), command: command, chosen: choice.index)
+        return advisers.dropLast().map(\.pastObstacle) + [advice]
     }
 }
 

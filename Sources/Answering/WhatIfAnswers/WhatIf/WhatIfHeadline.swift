@@ -75,7 +75,8 @@ struct WhatIfHeadline {
             guard let harm = harms(in: cluster, besides: event.id).first else {
                 return answer + (isSame ? ", much as before" : "")
             }
-            return "\(answer), \(event.verdict == .worse ? "and" : "but") \(harm)"
+            let isBad: Bool = event.verdict == .worse || event.after.isDown == true || event.after.harm != nil
+            return "\(answer), \(isBad ? "and" : "but") \(harm)"
         }
         let harms: [String] = harms(in: cluster)
         if cluster.harmClause != nil || mayNotFit { return harms[0] }

@@ -185,6 +185,7 @@ package struct WhatIfSurvey {
             for (index, step) in try NextStep.all(after: compared, question, asked).enumerated() {
                 comparison.clusters[index].alternative?.fix = step?.fix
                 comparison.clusters[index].alternative?.next = step?.command
+                if let chosen = step?.chosen { comparison.clusters[chosen].alternative?.isNext = true }
             }
         }
         return comparison

@@ -5,7 +5,7 @@ package enum Attachment {
     private static let driversWithoutAttach = [
         "", "local", "hostPath", "kubernetes.io/no-provisioner", "kubernetes.io/host-path", "portworxVolume",
         "kubernetes.io/portworx-volume", "pxd.portworx.com", "storageos", "kubernetes.io/storageos", "scaleIO",
-        "kubernetes.io/scaleio",
+        "kubernetes.io/scaleio", "docker.io/hostpath", "k8s.io/minikube-hostpath",
     ]
 
     /// - Parameters:

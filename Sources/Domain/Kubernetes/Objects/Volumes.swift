@@ -140,6 +140,9 @@ package struct StorageClass: Sendable, Equatable {
         case waitForFirstConsumer = "WaitForFirstConsumer"
     }
 
+    /// The provisioner of a class that the input lacks.
+    package static let unknownProvisioner: String = "unknown"
+
     package var name: String
     package var provisioner: String
     package var bindingMode: BindingMode

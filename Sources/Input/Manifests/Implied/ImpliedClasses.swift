@@ -29,6 +29,8 @@ package struct ImpliedClasses {
         ("gp3", "ebs.csi.aws.com"), ("ebs", "ebs.csi.aws.com"), ("standard-rwo", "pd.csi.storage.gke.io"),
         ("premium-rwo", "pd.csi.storage.gke.io"), ("managed-csi", "disk.csi.azure.com"),
         ("managed-premium", "disk.csi.azure.com"), ("longhorn", "driver.longhorn.io"),
+        ("openebs-hostpath", "openebs.io/local"), ("microk8s-hostpath", "microk8s.io/hostpath"),
+        ("csi-hostpath", "hostpath.csi.k8s.io"), ("hostpath", "docker.io/hostpath"), ("topolvm", "topolvm.io"),
     ]
 
     private static func commonProvisioner(_ name: String) -> String? {
@@ -44,7 +46,9 @@ package struct ImpliedClasses {
             guard !implied.contains(where: { $0.name == name }) else { continue }
             implied.append(
                 StorageClass(
-                    name: name, provisioner: provisioner(of: name) ?? Self.commonProvisioner(name) ?? "unknown",
+                    name: name,
+                    provisioner: provisioner(of: name) ?? Self.commonProvisioner(name)
+                        ?? StorageClass.unknownProvisioner,
                     bindingMode: .waitForFirstConsumer,
                     isDefault: claim.storageClass == nil))
         }

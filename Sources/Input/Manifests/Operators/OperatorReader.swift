@@ -52,7 +52,11 @@ package struct OperatorReader {
         report(
             "\(subject) is only partly simulated", "the forecast leaves out \(unsimulatedActions)", at: owner.location,
             instead: "see rehearse man models for the actions that are simulated")
-        if kind == .redisCluster, deployment.files.contains(where: { $0.identity < .volume }) {
+        let hasOwnVolume: Bool = sets.allSatisfy { $0.volumeClaimTemplates.contains { $0.name == "node-conf" } }
+        let isOldImage: Bool = engine.version.major < 7
+        if kind == .redisCluster,
+            deployment.files.contains(where: { $0.identity < .volume }) || (isOldImage && !hasOwnVolume)
+        {
             notes.doubt(
                 "operator/nodes.conf",
                 "without storage.nodeConfVolume, the image decides whether nodes.conf is lost, and the operator's "

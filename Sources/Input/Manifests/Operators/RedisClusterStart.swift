@@ -122,11 +122,21 @@ struct RedisClusterStart {
         return [YAMLDraft.text("\(directive) \(text)").placed(at: variable)]
     }
 
+    /// The image kept nodes.conf beside the data until June 2023, when 6.2.12 was the latest release of 6.2. Its tag
+    /// v7.0.5 was current both before and after that.
+    private var defaultNodeConfFolder: String {
+        guard !usesAgent, let tag = server["image"]?.text?.firstMatch(of: /:v(\d+)\.(\d+)(?:\.(\d+))?$/) else {
+            return "/node-conf"
+        }
+        let version: [Int] = [tag.1, tag.2, tag.3 ?? "99"].compactMap { Int($0) }
+        return version.lexicographicallyPrecedes([6, 2, 13]) ? "/data" : "/node-conf"
+    }
+
     /// The lines of redis_mode_setup and persistence_setup in entrypoint.sh.
     private var scriptLines: [YAMLDraft] {
         var lines: [YAMLDraft] = [
             "cluster-enabled yes", "cluster-require-full-coverage no", "cluster-migration-barrier 1",
-            "cluster-config-file \(value("NODE_CONF_DIR") ?? "/node-conf")/nodes.conf",
+            "cluster-config-file \(value("NODE_CONF_DIR") ?? defaultNodeConfFolder)/nodes.conf",
         ]
         if usesAgent, resource.release.has(.longAgentTimeout) {
             lines += line("cluster-node-timeout", "CLUSTER_NODE_TIMEOUT", otherwise: "15000")

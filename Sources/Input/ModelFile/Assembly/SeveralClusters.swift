@@ -18,9 +18,13 @@ extension ModelReader {
         _ = manifests.adoptServerWorkloads(named: [])
         let finder = RedisSetFinder(manifests: manifests, directory: directory, log: log)
         var clusters: [[StatefulSet]] = []
+        // Sentinels and standalone servers are no clusters.
+        var seen: [StatefulSet] = finder.setsOutsideCluster(among: manifests.objects.statefulSets)
         for set in manifests.objects.statefulSets where RedisSetFinder.runsRedis(set) && set.replicas > 0 {
-            guard !clusters.joined().contains(set) else { continue }
+            // A Deployment may have the name of a StatefulSet, and the setting can't tell them apart.
+            guard !seen.contains(where: { ($0.namespace, $0.name) == (set.namespace, set.name) }) else { continue }
             clusters.append(finder.family(of: set)?.sets ?? [set])
+            seen += clusters[clusters.count - 1]
         }
         // Single servers next to a cluster don't count as clusters.
         clusters = clusters.filter { sets in sets.map(\.replicas).reduce(0, +) >= 3 }

@@ -123,9 +123,9 @@ struct AccountedPods: ClusterStage {
     /// Reads everything that can affect the servers, apart from probes and the preStop hook.
     private mutating func readSurroundingObjects() {
         let isReplicated: Bool = cluster.shape.isReplicated
-        for (set, address) in zip(pods, deployment.announced) {
-            notes += set.linkNotes(among: pods, announcing: address, isReplicated: isReplicated)
-            notes += PodAccount(set).notes
+        for (index, set) in pods.enumerated() {
+            notes += set.linkNotes(among: pods, announcing: deployment.announced[index], isReplicated: isReplicated)
+            notes += PodAccount(set, keepsNodesConf: deployment.files[index].identity >= .worker).notes
         }
         let objects = ListedObject.all(in: directory.manifests.flatMap { $0.elements ?? [$0] })
         var policies = NetworkPolicies(objects, deployment)

@@ -33,7 +33,7 @@ package struct PodAccount {
         "cluster|meet", "cluster|addslots", "cluster|addslotsrange", "cluster|set-config-epoch", "cluster|replicate",
     ]
 
-    package init(_ pods: PodConfigurationReader) {
+    package init(_ pods: PodConfigurationReader, keepsNodesConf: Bool) {
         self.pods = pods
         guard pods.set.replicas > 0 else { return }
         notes = DirectiveAccount(conf: pods.conf, object: object).notes
@@ -50,6 +50,11 @@ package struct PodAccount {
         } else if let call = pods.start.clientCalls.first(where: Self.joinsCluster) {
             notes.doubt(
                 "script/start", "the start script may rejoin with \(Self.name(of: call)), which is not modelled",
+                of: object, at: pods.commandLocation, affecting: .restarts)
+        } else if pods.bitnami?.mayCreateCluster == true, !keepsNodesConf {
+            notes.doubt(
+                "script/start",
+                "the image creates a new, empty cluster if all pods lose nodes.conf, which is not modelled",
                 of: object, at: pods.commandLocation, affecting: .restarts)
         } else if pods.bitnami == nil, let action = possibleRepair {
             notes.doubt(

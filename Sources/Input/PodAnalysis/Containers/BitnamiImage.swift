@@ -47,6 +47,11 @@ struct BitnamiImage {
     /// Each start announces the pod's address, and updates the peers' addresses in nodes.conf.
     var hasDynamicAddresses: Bool { self["CLUSTER_DYNAMIC_IPS"].map(ImageConventions.isYes) ?? true }
 
+    /// A pod that starts without nodes.conf runs `--cluster create`, which succeeds if all servers are empty.
+    var mayCreateCluster: Bool {
+        isUnknown("CLUSTER_CREATOR") || self["CLUSTER_CREATOR"].map(ImageConventions.isYes) == true
+    }
+
     /// The names that the script resolves before it starts the server.
     var peerNames: [String] {
         guard hasDynamicAddresses else { return [] }

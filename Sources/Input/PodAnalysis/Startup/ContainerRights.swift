@@ -59,7 +59,9 @@ struct ContainerRights {
         guard isRoot == true else { return .unknown("\(subject) without runAsUser, and its image may start as root") }
         return .fails(
             "\(subject) but would run as root, so the kubelet refuses it",
-            advice: "set runAsUser and fsGroup to a user other than root, such as 999")
+            advice: node["securityContext"]?["runAsUser"]?.text == "0"
+                ? "remove runAsUser: 0 from that container, or give it runAsNonRoot: false"
+                : "set runAsUser and fsGroup to a user other than root, such as 999")
     }
 
     /// A field that the Pod Security level restricted requires, and that is not set.

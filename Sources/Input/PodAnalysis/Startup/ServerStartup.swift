@@ -92,6 +92,14 @@ package struct ServerStartup {
                     : "remove the command that fails, or let it write to a writable volume, such as an emptyDir")
             report(fatal.isCertain ? result : result.withoutCertainty, rule: .failedScript, at: rights.node.location)
         }
+        // The exit may depend on files of an earlier start, so Ready pods don't rule it out.
+        if let name = outcome.neededVariable {
+            notes.doubt(
+                "script/variable",
+                "the container \(YAMLNode.shortened(container.name)) may never start again: its script exits if "
+                    + "\(YAMLNode.shortened(name)) is not set, and the manifests don't set it",
+                of: pods.set.reference, at: rights.node.location, affecting: .restarts)
+        }
         for refusal in outcome.refusals where isConfiguration(refusal.path, in: container) {
             report(.unknown(refusal.clause), at: rights.node.location)
         }

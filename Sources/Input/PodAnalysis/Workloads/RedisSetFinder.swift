@@ -52,7 +52,7 @@ package struct RedisSetFinder {
 
     /// If several StatefulSets run Redis, returns those whose servers are not in cluster mode. A single StatefulSet is
     /// checked when it is read.
-    private func setsOutsideCluster(among sets: [StatefulSet]) -> [StatefulSet] {
+    package func setsOutsideCluster(among sets: [StatefulSet]) -> [StatefulSet] {
         let servers = sets.filter(Self.runsRedis)
         // More StatefulSets than this are assumed to be an operator's shards.
         guard (2...50).contains(servers.count) else { return [] }

@@ -70,9 +70,10 @@ struct StatefulSetGroup {
         return "they have \(key): \(value)"
     }
 
-    /// Labels that only number the servers: each has its own value, although the label's name mentions a cluster.
+    /// Labels that only number the servers or the shards: each has its own value, although the label's name mentions a
+    /// cluster. Fewer than three pods are no cluster of their own.
     private func numberingLabels(_ sets: [StatefulSet]) -> [String] {
-        let servers = sets.filter(\.isOneServer)
+        let servers = sets.filter { $0.isOneServer || ($0.replicas == 2 && SetRole.roleHint(by: $0) == nil) }
         guard servers.count > 1 else { return [] }
         let keys = Set(servers.flatMap { $0.template.labels.entries.map(\.key) }).filter(isClusterLabel)
         return keys.filter { key in

@@ -124,7 +124,7 @@ package struct RedisConfReader {
     }
 
     private func displayValue(_ value: String) -> String {
-        isHidden ? "(in a Secret, not shown)" : YAMLNode.shortened(value)
+        isHidden ? "(in a Secret, not shown)" : YAMLNode.shortened(ShellText.plain(value))
     }
 
     /// Marks a value as known only inside the pods, and drops it from `others`. `conf` and `given` keep theirs.

@@ -85,12 +85,15 @@ struct OverviewAnswer {
     /// The risks that remain, with the reason for those that are worst.
     private func leftovers(of plan: PlanSummary) -> [String?] {
         guard let worst = plan.leftByStatus.first else { return [] }
-        return [ClusterOverview.Status.down, .warn, .unknown].map { status in
+        func sentence(_ risks: [PlanSummary.Leftover]) -> String? {
+            risks.first.map { "Still \($0.status.label): \(risks.map(\.id).distinct.joined(separator: ", "))." }
+        }
+        return [ClusterOverview.Status.down, .warn, .unknown].flatMap { status -> [String?] in
             let risks: [PlanSummary.Leftover] = plan.left.filter { $0.status == status }
-            guard !risks.isEmpty else { return nil }
-            let reasons: [String] = status == worst.status ? risks.map(\.reason).distinct : []
-            return (["Still \(status.label): \(risks.map(\.id).distinct.joined(separator: ", "))."] + reasons).joined(
-                separator: " ")
+            guard status == worst.status else { return [sentence(risks)] }
+            return risks.map(\.reason).distinct.map { reason in
+                sentence(risks.filter { $0.reason == reason }).map { "\($0) \(reason)" }
+            }
         }
     }
 

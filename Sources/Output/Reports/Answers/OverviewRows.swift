@@ -87,8 +87,10 @@ struct OverviewRows {
                 "\(event.id) \(event.downtimeText)" + ((event.downtime.p50 ?? 0) > event.limit ? " (unavoidable)" : "")
             }
             let place: String = alike.contains { $0.drift?.loss == "lose-worker" } ? cluster.workerNoun : "zone"
-            let drift: String = status == .warn ? ": afterwards, the loss of a \(place) can be fatal" : ""
-            return ClusterOverview.Note(status: status, text: times.joined(separator: ", ") + drift)
+            let reasons: [ClusterOverview.Status: String] = [
+                .warn: ": afterwards, the loss of a \(place) can be fatal", .unknown: ": see Assumed",
+            ]
+            return ClusterOverview.Note(status: status, text: times.joined(separator: ", ") + (reasons[status] ?? ""))
         }
         for event in events {
             guard let reason = event.accepted else { continue }

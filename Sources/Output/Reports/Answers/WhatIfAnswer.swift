@@ -44,11 +44,12 @@ struct WhatIfAnswer {
         }.notes(.why)
     }
 
-    /// Of several alternatives, only the one with the largest effect is explained.
+    /// Of several alternatives, the one to which the advice points. If it can't run, or the result does not name it,
+    /// this is the one with the largest effect.
     private var explained: DiffResult.Cluster? {
         let possible: [DiffResult.Cluster] = notes.table.clusters
-        return possible.first { $0.harmClause != nil } ?? possible.first { !$0.worseEvents.isEmpty }
-            ?? possible.first { !$0.changes.isEmpty } ?? possible.last
+        return possible.first { $0.alternative?.isNext == true } ?? possible.first { $0.harmClause != nil }
+            ?? possible.first { !$0.worseEvents.isEmpty } ?? possible.first { !$0.changes.isEmpty } ?? possible.last
     }
 
     private var remarks: [AnswerNote] {
@@ -71,7 +72,22 @@ struct WhatIfAnswer {
     // MARK: Why
 
     private var causes: [AnswerNote] {
-        guard let cluster = explained else { return [] }
+        guard let explained else { return [] }
+        guard clusters.count > 1 else { return causes(in: explained) }
+        // A value that breaks the cluster is explained too.
+        let broken: DiffResult.Cluster? =
+            explained.harmClause == nil ? notes.table.clusters.first { $0.harmClause != nil } : nil
+        return [explained, broken].compactMap(\.self).flatMap { cluster in
+            let found: [AnswerNote] = causes(in: cluster)
+            let first: [AnswerNote] = found.prefix(1).map { note in
+                note.text == Self.causeToday(in: cluster)
+                    ? note : note.about("With \(cluster.alternative?.shortLabel ?? "")")
+            }
+            return first + found.dropFirst().map(\.routine)
+        }
+    }
+
+    private func causes(in cluster: DiffResult.Cluster) -> [AnswerNote] {
         let asked: [Figure] = cluster.askedEvents
         var found: [AnswerNote] = []
         if asked.count == 1 {
@@ -86,7 +102,9 @@ struct WhatIfAnswer {
             let notes: [AnswerNote] = [cause].notes(.why)
             found += asked.isEmpty || cluster.brokenEvents.contains(worse.id) ? notes : notes.map(\.routine)
         }
-        if asked.isEmpty, worse == nil { found += [Self.causeOfGain(in: cluster)].notes(.why) }
+        if asked.isEmpty, worse == nil {
+            found += [Self.causeToday(in: cluster) ?? Self.shorterStage(in: cluster)].notes(.why)
+        }
         // The events explain the year, and the directive that stops all shards matters only if it changes.
         let costs: [Figure] = cluster.costsToExplain.filter { cost in
             cost.kind == .year ? cluster.worseEvents.isEmpty : cost.verdict == .worse || cost.id == Figure.lostWritesID
@@ -100,8 +118,7 @@ struct WhatIfAnswer {
                     || (asked.isEmpty && cluster.worseEvents.isEmpty && cost.id == costs[0].id)
                     ? note : note.routine)
         }
-        guard clusters.count > 1, let first = found.first else { return found }
-        return [first.about("With \(cluster.alternative?.shortLabel ?? "")")] + found.dropFirst().map(\.routine)
+        return found
     }
 
     private static func cause(of event: Figure) -> String? {
@@ -112,20 +129,30 @@ struct WhatIfAnswer {
         }
     }
 
-    private static func causeOfGain(in cluster: DiffResult.Cluster) -> String? {
+    private static func largestGain(in cluster: DiffResult.Cluster) -> Figure? {
         let better: [Figure] = (cluster.figures ?? []).filter { $0.kind == .event && $0.verdict == .better }
-        guard let event = cluster.curedEvents.first ?? better.max(by: { $0.shift < $1.shift }),
-            let before = event.before.diagnosis
-        else {
+        return cluster.curedEvents.first ?? better.max { $0.shift < $1.shift }
+    }
+
+    /// The problem of today's cluster that the change removes; nil if the change only shortens a stage.
+    private static func causeToday(in cluster: DiffResult.Cluster) -> String? {
+        guard let event = largestGain(in: cluster), let before = event.before.diagnosis else {
             let gain: Figure? = cluster.figures?.first { $0.verdict == .better && $0.kind == .load }
             return gain?.cause.map { "Without the change, \($0)." }
         }
         guard before.kind == .downtime else { return "Today \(event.id) fails: \(before.brief)." }
         let after: Diagnosis = event.after.diagnosis ?? before
-        guard before.cause == after.cause, before.isOutdone(by: after), let longest = before.stages.map(\.time).max()
-        else {
-            return "Today \(event.id) takes \(before.isOutdone(by: after) ? before.brief : before.text)."
+        if let risk = before.ifFull, after.ifFull == nil, event.before.brief == nil {
+            return "Today \(event.id) is undecided: \(risk)."
         }
+        if before.cause == after.cause, before.isOutdone(by: after), !before.stages.isEmpty { return nil }
+        return "Today \(event.id) takes \(before.isOutdone(by: after) ? before.brief : before.text)."
+    }
+
+    private static func shorterStage(in cluster: DiffResult.Cluster) -> String? {
+        guard let event = largestGain(in: cluster), let after = event.after.diagnosis,
+            let longest = event.before.diagnosis?.stages.map(\.time).max()
+        else { return nil }
         return "\(event.id) takes \(after.brief), instead of \(EventEffect.time(longest))."
     }
 

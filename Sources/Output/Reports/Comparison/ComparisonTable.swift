@@ -84,7 +84,8 @@ struct ComparisonTable {
     func cells(of row: Row) -> [Figure.Cell?] {
         // False failovers are only simulated for the alternatives that can change them.
         let unchanged: Figure.Cell? = row.first.id == Figure.falseFailoversID ? row.first.before : nil
-        return [row.first.before] + (hasNoChange ? [] : row.figures.map { $0?.after ?? unchanged })
+        let today: Figure.Cell = row.figures.compactMap { $0?.before }.first { $0.brief == nil } ?? row.first.before
+        return [today] + (hasNoChange ? [] : row.figures.map { $0?.after ?? unchanged })
     }
 
     /// With one alternative, each row starts with a verdict. With several, each cell ends with one.
@@ -104,7 +105,10 @@ struct ComparisonTable {
 
     /// The cells of a row, in the order of `names`.
     func texts(of row: Row, isBrief: Bool) -> [String] {
-        marked(cells(of: row).map { (isBrief ? $0?.brief : nil) ?? $0?.text ?? "-" }, as: row, isBrief: isBrief)
+        let cells: [Figure.Cell?] = cells(of: row)
+        // If one simulated cell needs its remarks, the others can only be compared with theirs.
+        let isShort: Bool = isBrief && cells.allSatisfy { $0?.brief != nil || $0?.diagnosis == nil }
+        return marked(cells.map { (isShort ? $0?.brief : nil) ?? $0?.text ?? "-" }, as: row, isBrief: isBrief)
     }
 
     /// Adds the row's verdicts to its cells, if there are several alternatives.

@@ -134,6 +134,8 @@ extension DiffResult {
         @OmittedIfNil package var obstacle: String?
         /// The command that the answer suggests.
         @OmittedIfNil package var next: String?
+        /// True for the one of several alternatives that the suggested command follows.
+        @OmittedIfNil package var isNext: Bool?
         @OmittedIfNil package var fix: EventFix?
         /// The remarks that a brief answer shows besides the figures and their causes.
         @OmittedIfNil package var remarks: [AnswerNote]?

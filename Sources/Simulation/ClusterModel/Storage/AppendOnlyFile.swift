@@ -93,8 +93,9 @@ extension Storage {
     }
 
     /// Whether everysec has nothing left to do in the current second, as in most iterations of the event loop.
+    /// It changes nothing, but without `mutating` the compiler copies the storage for each call.
     @inline(__always)
-    func hasSyncedThisSecond(_ p: Int, at time: Int64) -> Bool {
+    mutating func hasSyncedThisSecond(_ p: Int, at time: Int64) -> Bool {
         guard appendFsync == .everysec, !isWritePostponed(p) else { return false }
         let lastSynced: Int64 = min(logs[p].appendSecond, logs[p].fsyncSecond)
         return logs[p].fsyncEnds <= time && time < start(ofSecond: lastSynced + 1, p)

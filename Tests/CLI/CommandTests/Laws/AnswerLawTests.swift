@@ -81,6 +81,15 @@ struct AnswerLawTests {
         #expect(try session.whatIf(question.words).result.clusters[0].addedChanges(to: question.changes) == ["pdb=2"])
     }
 
+    /// A longer grace period leaves this cluster's median downtime alone, but lets full servers come back.
+    @Test func aGainThatTheMedianHidesIsShown() throws {
+        var random = RandomStream(key: 9077)
+        let session = try LawSession(.drawn(from: &random), seed: 9077, tally: LawTally())
+        session.check(LawQuestion(changes: ["grace-period=5s,60s"]))
+        #expect(session.tally.breaches.isEmpty)
+        #expect(session.tally.screens[0].mentions("Why Today upgrade-workers is undecided: with as much data as fits"))
+    }
+
     @Test func aHarmfulChoiceFromAListIsFound() throws {
         let session = try LawSession(LawCluster.shipped[0], seed: 0, tally: LawTally())
         let question = LawQuestion(changes: ["timeout=2s,8s"])

@@ -16,6 +16,7 @@ struct ListLaw {
         let advice: String = sides.last?.alternative?.fix?.text ?? ""
         let isAdvice: Bool = Self.forms.contains { advice.contains($0) }
         session.tally.expect(isAdvice && screen.mentions(advice), .fixIsHonest, "the list ends with \"\(advice)\"")
+        checkSubject(sides)
         for side in sides {
             guard let value = side.alternative, Self.favours(value.shortLabel, in: advice) else { continue }
             var worse: Set<String> = side.worseEvents
@@ -27,6 +28,18 @@ struct ListLaw {
             }
             session.tally.expect(worse.isEmpty, .fixIsHonest, "\(value.label) is favoured, but harms \(worse.sorted())")
         }
+    }
+
+    /// If Why names a value, it begins with the one in the suggested command.
+    private func checkSubject(_ sides: [DiffResult.Cluster]) {
+        let words: [String] = sides.last?.alternative?.next?.spacedWords ?? []
+        let labels: [String] = sides.compactMap(\.alternative).filter { $0.obstacle == nil }.map(\.shortLabel)
+        guard let chosen = labels.first(where: words.contains) else { return }
+        let others: [String] = labels.filter { $0 != chosen && screen.mentions("Why With \($0):") }
+        let isBroken: Bool = sides.contains {
+            others.contains($0.alternative?.shortLabel ?? "") && $0.harmClause != nil
+        }
+        session.tally.expect(others.isEmpty || isBroken, .fixIsHonest, "Next has \(chosen), but Why explains \(others)")
     }
 
     private static func favours(_ label: String, in advice: String) -> Bool {

@@ -97,6 +97,9 @@ struct ScreenLaw {
                 expect(clause, because: "it is a cause")
             }
         }
+        if isOnlySide, let cell = side.askedEvent?.after, cell.isDown == true, let effect = cell.effect {
+            tally.expect(!side.headline.contains("\(effect), but "), .nothingHidden, "an outage is worded as a gain")
+        }
         if side.notes?.contains(where: { $0.contains("stuck") }) == true {
             expect("stuck", because: "clients get stuck")
         }
@@ -117,6 +120,7 @@ struct ScreenLaw {
         // An event that was not simulated before the change may have lost keys already.
         let startsLosingKeys: Bool = row.differs && after.losesKeys && !before.losesKeys && before.diagnosis != nil
         if startsLosingKeys || (isAsked && after.losesKeys) { expect("keys", because: fact) }
+        checkVerdictIsVisible(row, fact)
         // One statement about an overloaded cluster covers all its events.
         guard row.differs, after.diagnosis?.cause != "doesNotFit" else { return }
         let isLarge: Bool = before.isDown != after.isDown || startsLosingKeys
@@ -124,5 +128,15 @@ struct ScreenLaw {
         if before.isDown, !after.isDown, let exposure = side.exposure(to: row.id), exposure > 0.08 {
             expect("of the year", because: "\(row.id) is fatal again for \(Int(100 * exposure)) % of the year")
         }
+    }
+
+    /// If the median moves against the verdict, the cells differ in something else.
+    private func checkVerdictIsVisible(_ row: DiffResult.Figure, _ fact: String) {
+        guard let verdict = row.verdict, let old = row.before.value, let new = row.after.value,
+            verdict == .better ? new >= old : new <= old, row.after.isUndecided != true
+        else { return }
+        let remarks: [Substring] = [row.before, row.after].map { ($0.brief ?? $0.text).drop { !",;(".contains($0) } }
+        let isOneSided: Bool = row.before.diagnosis == nil || row.after.diagnosis == nil
+        tally.expect(isOneSided || remarks[0] != remarks[1], .nothingHidden, "\(fact), which does not show a verdict")
     }
 }

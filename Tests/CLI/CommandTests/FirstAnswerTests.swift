@@ -1,0 +1,119 @@
+import Foundation
+import ScratchModels
+import TestTraits
+import Testing
+
+@Suite("The first answer about unusual deployments", .slow)
+struct FirstAnswerTests {
+    private static let servers: String = PlainFileTests.servers
+
+    private func run(_ line: String, beside other: String = "", servers: String = servers) throws -> Tool.Result {
+        try PlainFileTests().run(line, beside: other, servers: servers)
+    }
+
+    @Test("A lost worker's return ends the downtime only if the servers keep nodes.conf", arguments: [true, false])
+    func returnOfAWorker(hasClaims: Bool) throws {
+        let dump = ClusterDump(workers: 3, directives: ["appendonly yes"], hasClaims: hasClaims, hasPods: false)
+        let servers: String = dump.text.replacing("replicas: 6", with: "replicas: 3")
+            .replacing("accessModes:", with: "storageClassName: local-path, accessModes:")
+        let text: String = try run("app --no-advice --runs 8", servers: servers).output
+        let row: Substring = try #require(text.split(separator: "\n").first { $0.contains(" lose-worker ") })
+        #expect(row.contains(hasClaims ? "until it's back" : "until you act"), "\(text)")
+    }
+
+    @Test(arguments: [("hostpath", "claims space for", false), ("fast", "holds up to", true)])
+    func theNameOfAStorageClassIsAHint(name: String, claim: String, isGuess: Bool) throws {
+        let servers: String = Self.servers.replacing("accessModes:", with: "storageClassName: \(name), accessModes:")
+        let text: String = try run("capacity app; \"$REHEARSE\" app --no-advice --runs 2", servers: servers).output
+            .spacedWords.joined(separator: " ")
+        #expect(text.contains(claim) && text.contains("\(name) provides network disks") == isGuess, "\(text)")
+    }
+
+    @Test func aPlanRaisesABudgetThatAllowsNoEviction() throws {
+        let budget: String = """
+            apiVersion: policy/v1
+            kind: PodDisruptionBudget
+            metadata: {name: redis}
+            spec: {maxUnavailable: 0, selector: {matchLabels: {app: redis}}}
+            """
+        let text: String = try run("app --goal drain --runs 4", beside: budget).output
+        #expect(text.contains("pdb: Raise the PodDisruptionBudget to maxUnavailable 1"), "\(text)")
+    }
+
+    /// New replicas could not log in, because masterauth is missing.
+    @Test func aPlanKeepsItsSettingsIfNoLayoutHelps() throws {
+        let servers: String = Self.servers.replacing("replicas: 6", with: "replicas: 3")
+            .replacing("dir /data", with: "dir /data\n    requirepass example")
+        let text: String = try run("app --runs 4", servers: servers).output
+        #expect(text.contains("rejoin: Reconnect") && text.contains("That needs replicas"), "\(text)")
+    }
+
+    @Test(arguments: [
+        ("if [ -f /data/nodes.conf ]; then if [ -z \"$POD_IP\" ]; then echo no; exit 1; fi; fi", true),
+        ("if [ -f /data/nodes.conf ]; then [ -n \"$POD_IP\" ] || exit 1; fi", true),
+        ("[ -z \"$POD_IP\" ] && echo none; grep -q a /data/b || exit 1", false),
+        ("if [ -z \"$POD_IP\" ]; then echo none; fi; [ -f /data/stop ] && exit 1", false),
+    ])
+    func aScriptThatNeedsAnUnsetVariableIsUndecided(script: String, isNeeded: Bool) throws {
+        let servers: String = Self.servers.replacing(
+            "[redis-server, /conf/redis.conf]", with: "[sh, -c, '\(script); exec redis-server /conf/redis.conf']")
+        let result = try run("app --no-advice --runs 2", servers: servers)
+        let text: String = result.output.spacedWords.joined(separator: " ")
+        #expect(text.contains("its script exits if POD_IP is not set") == isNeeded, "\(result)")
+    }
+
+    @Test func sentinelsBesideAClusterAreIgnored() throws {
+        let sentinels: String = """
+            kind: StatefulSet
+            metadata: {name: sentinel}
+            spec:
+              replicas: 3
+              template: {spec: {containers: [{name: main, image: 'redis:7.2', command: [redis-sentinel, /etc/s.conf]}]}}
+            """
+        let result = try run("app --no-advice --runs 2", beside: sentinels)
+        #expect(result.status == 0 && result.output.hasPrefix("redis: "), "\(result)")
+    }
+
+    @Test func shardsWithANumberedLabelAreOneCluster() throws {
+        let parts: [Substring] = Self.servers.split(separator: "---\n")
+        let shards: [String] = (0..<3).map { shard in
+            parts[1].replacing("{name: redis}", with: "{name: redis-shard\(shard)}")
+                .replacing("replicas: 6", with: "replicas: 2")
+                .replacing("{app: redis}", with: "{app: redis, my-cluster: shard\(shard)}") + "\n"
+        }
+        let result = try run(
+            "app --no-advice --runs 2", servers: ([String(parts[0])] + shards).joined(separator: "---\n"))
+        #expect(result.output.contains("3 masters and 3 replicas"), "\(result)")
+    }
+
+    @Test func aRefusedValueIsQuotedAsWritten() throws {
+        let servers: String = Self.servers.replacing("dir /data", with: "dir /data\n    cluster-announce-hostname $A b")
+        let result = try run("check app", servers: servers)
+        #expect((result.output + result.errors).contains("cluster-announce-hostname $A b:"), "\(result)")
+    }
+
+    @Test(arguments: [true, false])
+    func bitnamisImageMayCreateTheClusterAgain(hasClaims: Bool) throws {
+        let variables: String =
+            "env: [{name: REDIS_NODES, value: a b c}, {name: REDIS_CLUSTER_CREATOR, value: 'yes'}, "
+            + "{name: ALLOW_EMPTY_PASSWORD, value: 'yes'}]"
+        let servers: String = ClusterDump(hasClaims: hasClaims, hasPods: false).text
+            .replacing("image: redis:7.2", with: "image: bitnami/redis-cluster:7.2")
+            .replacing("command: [redis-server, /conf/redis.conf]", with: variables)
+            .replacing("mountPath: /data", with: "mountPath: /bitnami/redis/data")
+        let result = try run("app --no-advice --runs 2", servers: servers)
+        let text: String = result.output.spacedWords.joined(separator: " ")
+        #expect(text.contains("creates a new, empty cluster") == !hasClaims, "\(result)")
+    }
+
+    @Test(arguments: [("v6.2.5", false), ("v7.0.15", true)])
+    func theOperatorsImageDecidesWhereNodesConfIs(tag: String, isLost: Bool) throws {
+        let resource: String = OperatorManifests.redisCluster(
+            ["persistenceEnabled: true", "storage: {volumeClaimTemplate: \(OperatorManifests.claim)}"],
+            kubernetes: "image: 'quay.io/opstree/redis:\(tag)'")
+        let result = try run("app --no-advice --runs 2", servers: resource)
+        let text: String = result.output.spacedWords.joined(separator: " ")
+        #expect(text.contains("nodes.conf is in the container") == isLost, "\(result)")
+        #expect(text.contains("the image decides"), "\(result)")
+    }
+}
