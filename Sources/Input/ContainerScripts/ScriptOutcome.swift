@@ -9,7 +9,7 @@ package struct ScriptOutcome {
     /// The refused command that ends the script, or keeps it from starting its server.
     package private(set) var fatal: ShellRun.Refusal?
     package let refusals: [ShellRun.Refusal]
-    /// A variable that the manifests don't set, and for whose lack the script may exit. The image could set it.
+    /// A variable that the manifests don't set, and without which the script exits. The image could set it.
     package let neededVariable: String?
     /// Whether a program such as gosu runs a command as another user.
     package let switchesUser: Bool

@@ -76,7 +76,7 @@ extension ShellRun {
         _ subject: ShellScript.Word, _ arms: [(patterns: [ShellScript.Word], body: [ShellScript.Statement])]
     ) -> ExitStatus {
         let subject = value(of: subject.text)
-        refusals.testedVariable = nil
+        (refusals.testedVariable, refusals.hasTestedForRestart) = (nil, false)
         var branches = BranchMerger(process)
         for arm in arms {
             // Nil if the arm may or may not match.

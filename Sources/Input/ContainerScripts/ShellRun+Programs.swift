@@ -286,7 +286,7 @@ extension ShellRun {
             return .failure
         }
         if matchesNonMasterRole(name, call) { lastConditionExcludesMaster = true }
-        if name != "echo", name != "printf" { refusals.testedVariable = nil }
+        if name != "echo", name != "printf" { (refusals.testedVariable, refusals.hasTestedForRestart) = (nil, false) }
         switch name {
         case "true", ":": return .success
         case "false": return .failure

@@ -72,7 +72,9 @@ extension ShellRun {
         var errorExits = 0
         /// The variable that the last test found unset, as long as only messages have followed that test.
         var testedVariable: String?
-        /// The first such variable for whose lack the script exits with an error.
+        /// The last test looked for nodes.conf, which tells a restart from the first start.
+        var hasTestedForRestart: Bool = false
+        /// The first variable without which the script exits with an error, at every start or at every restart.
         var neededVariable: String?
     }
 
@@ -112,6 +114,7 @@ extension ShellRun {
     /// Remembers a variable that a test has found unset, in case the script exits because of it.
     mutating func noteTest(_ words: ArraySlice<String>, _ status: ExitStatus) {
         let names: [String] = words.filter { $0.hasPrefix("$") && isEmpty($0) == true }.map(ShellText.name)
+        refusals.hasTestedForRestart = words.contains { $0.hasSuffix("nodes.conf") }
         let isDecided: Bool = status == .success || status == .failure
         refusals.testedVariable = names.first { name in
             isDecided && knownValue(name) == nil && !Self.shellVariables.contains(where: name.hasPrefix)
@@ -131,7 +134,9 @@ extension ShellRun {
     /// - Parameter isCertain: false if the exit status may be 0, as for `exit` without an argument.
     mutating func exitWithError(isCertain: Bool = true) {
         refusals.errorExits += 1
-        if isCertain, refusals.neededVariable == nil { refusals.neededVariable = refusals.testedVariable }
+        if isCertain, !context.mayBeUnused, refusals.neededVariable == nil {
+            refusals.neededVariable = refusals.testedVariable
+        }
         leave(.process)
         if isCertain, exit == .process, !refusals.all.isEmpty { process.hasFailed = true }
     }

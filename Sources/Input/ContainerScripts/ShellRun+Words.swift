@@ -207,6 +207,7 @@ extension ShellRun {
 
     mutating func assign(_ name: String, _ value: String) {
         process.variables[name] = value
+        refusals.testedVariable = nil
         if Self.settingNames.contains(name) { settings[name] = value }
         if name.hasPrefix("REDIS_") || name.hasPrefix("VALKEY_") {
             assignedVariables[name] = context.isConditional ? "$\(name)" : value

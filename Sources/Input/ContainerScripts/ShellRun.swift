@@ -110,6 +110,8 @@ package struct ShellRun {
         /// Whether an unknown condition was entered since the process, the function or the loop began.
         /// `leave` uses this instead of `isConditional`: a `return` can be certain within a call that is not.
         var uncertain: (process: Bool, function: Bool, loop: Bool) = (false, false, false)
+        /// Inside an unknown condition that may never hold, unlike the test for a restart.
+        var mayBeUnused: Bool = false
         var loops = 0
         /// Inside a condition that is never true on a master.
         var isReplicaOnly = false
@@ -306,6 +308,7 @@ package struct ShellRun {
         let saved = context
         hasUndecidedBranch = true
         context.isConditional = true
+        context.mayBeUnused = context.mayBeUnused || !refusals.hasTestedForRestart
         context.uncertain = (process: true, function: true, loop: true)
         defer { context = saved }
         return body(&self)

@@ -21,7 +21,7 @@ struct FirstAnswerTests {
         #expect(row.contains(hasClaims ? "until it's back" : "until you act"), "\(text)")
     }
 
-    @Test(arguments: [("hostpath", "claims space for", false), ("fast", "holds up to", true)])
+    @Test(arguments: [("hostpath", "claims space for", false), ("hostpath-csi", "holds up to", true)])
     func theNameOfAStorageClassIsAHint(name: String, claim: String, isGuess: Bool) throws {
         let servers: String = Self.servers.replacing("accessModes:", with: "storageClassName: \(name), accessModes:")
         let text: String = try run("capacity app; \"$REHEARSE\" app --no-advice --runs 2", servers: servers).output
@@ -51,6 +51,8 @@ struct FirstAnswerTests {
     @Test(arguments: [
         ("if [ -f /data/nodes.conf ]; then if [ -z \"$POD_IP\" ]; then echo no; exit 1; fi; fi", true),
         ("if [ -f /data/nodes.conf ]; then [ -n \"$POD_IP\" ] || exit 1; fi", true),
+        ("if [ \"$TLS\" = yes ]; then [ -n \"$POD_IP\" ] || exit 1; fi", false),
+        ("[ -z \"$POD_IP\" ] && POD_IP=a; read -r ID < /data/id || exit 1", false),
         ("[ -z \"$POD_IP\" ] && echo none; grep -q a /data/b || exit 1", false),
         ("if [ -z \"$POD_IP\" ]; then echo none; fi; [ -f /data/stop ] && exit 1", false),
     ])

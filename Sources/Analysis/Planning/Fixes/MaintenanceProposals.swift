@@ -89,9 +89,9 @@ extension Proposals {
         let limit = workerBudget?.maxUnavailable ?? 1
         var title = "Add a PodDisruptionBudget with maxUnavailable \(limit)"
         if deployment.hasPDB {
-            // An operator would undo a change of its own PodDisruptionBudget.
             let pods: Int = deployment.roster.count
             let allowsNone: Bool = deployment.soleBudget?.allowedDisruptions(healthy: pods, expected: pods) == 0
+            // An operator would undo a change of its own PodDisruptionBudget.
             guard allowsNone || workerBudget?.isRaise == true, deployment.resource == nil else { return nil }
             title = "Raise the PodDisruptionBudget to maxUnavailable \(limit), so that drains finish"
         }

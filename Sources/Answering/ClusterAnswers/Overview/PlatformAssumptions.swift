@@ -36,7 +36,7 @@ struct PlatformAssumptions {
         return "\(claim) (if it fails over, --set \(NFSService.setting)=redundant)"
     }
 
-    /// A class with a name of its own may as well be local, or NFS.
+    /// A class with a name of its own could also be local, or NFS.
     private var storageClass: String? {
         guard let deployment = model.kubernetes else { return nil }
         let claimed: [String?] = deployment.roster.sets.flatMap(\.volumeClaimTemplates).map(\.storageClass)

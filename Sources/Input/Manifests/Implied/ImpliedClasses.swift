@@ -30,11 +30,13 @@ package struct ImpliedClasses {
         ("premium-rwo", "pd.csi.storage.gke.io"), ("managed-csi", "disk.csi.azure.com"),
         ("managed-premium", "disk.csi.azure.com"), ("longhorn", "driver.longhorn.io"),
         ("openebs-hostpath", "openebs.io/local"), ("microk8s-hostpath", "microk8s.io/hostpath"),
-        ("csi-hostpath", "hostpath.csi.k8s.io"), ("hostpath", "docker.io/hostpath"), ("topolvm", "topolvm.io"),
+        ("csi-hostpath", "hostpath.csi.k8s.io"), ("local-hostpath", "openebs.io/local"), ("topolvm", "topolvm.io"),
     ]
 
     private static func commonProvisioner(_ name: String) -> String? {
-        commonProvisioners.first { name.lowercased().contains($0.part) }?.provisioner
+        // Docker Desktop's class. Longer names with this word belong to drivers that tie a pod to its worker.
+        if name == "hostpath" { return "docker.io/hostpath" }
+        return commonProvisioners.first { name.lowercased().contains($0.part) }?.provisioner
     }
 
     /// The classes that claims name but the manifests lack. Volume binding waits for the pod, as it now does on all

@@ -123,7 +123,7 @@ struct RedisClusterStart {
     }
 
     /// The image kept nodes.conf beside the data until June 2023, when 6.2.12 was the latest release of 6.2. Its tag
-    /// v7.0.5 was current both before and after that.
+    /// v7.0.5 was current both before and after that, and is taken to be the newer build.
     private var defaultNodeConfFolder: String {
         guard !usesAgent, let tag = server["image"]?.text?.firstMatch(of: /:v(\d+)\.(\d+)(?:\.(\d+))?$/) else {
             return "/node-conf"

@@ -18,8 +18,8 @@ extension ModelReader {
         _ = manifests.adoptServerWorkloads(named: [])
         let finder = RedisSetFinder(manifests: manifests, directory: directory, log: log)
         var clusters: [[StatefulSet]] = []
-        // Sentinels and standalone servers are no clusters.
-        var seen: [StatefulSet] = finder.setsOutsideCluster(among: manifests.objects.statefulSets)
+        // Only Sentinels are left out. Other servers outside cluster mode may be a mistake, which must be reported.
+        var seen: [StatefulSet] = manifests.objects.statefulSets.filter(RedisSetFinder.runsSentinel)
         for set in manifests.objects.statefulSets where RedisSetFinder.runsRedis(set) && set.replicas > 0 {
             // A Deployment may have the name of a StatefulSet, and the setting can't tell them apart.
             guard !seen.contains(where: { ($0.namespace, $0.name) == (set.namespace, set.name) }) else { continue }

@@ -52,7 +52,7 @@ package struct RedisSetFinder {
 
     /// If several StatefulSets run Redis, returns those whose servers are not in cluster mode. A single StatefulSet is
     /// checked when it is read.
-    package func setsOutsideCluster(among sets: [StatefulSet]) -> [StatefulSet] {
+    private func setsOutsideCluster(among sets: [StatefulSet]) -> [StatefulSet] {
         let servers = sets.filter(Self.runsRedis)
         // More StatefulSets than this are assumed to be an operator's shards.
         guard (2...50).contains(servers.count) else { return [] }
@@ -123,6 +123,12 @@ package struct RedisSetFinder {
                 || (["redis", "valkey"].contains(where: image.hasPrefix) && !image.contains("exporter"))
                 || container.ports.contains { $0.containerPort == 6379 }
         }
+    }
+
+    /// Whether the container that looks most like a server runs Sentinel.
+    package static func runsSentinel(_ set: StatefulSet) -> Bool {
+        let words: [Substring] = (container(of: set)?.words ?? []).flatMap { $0.split(whereSeparator: \.isWhitespace) }
+        return words.contains { ["redis-sentinel", "valkey-sentinel", "--sentinel"].contains($0) }
     }
 
     /// Scores how much a StatefulSet looks like Redis Cluster; 0 means not at all.

@@ -71,7 +71,7 @@ struct StatefulSetGroup {
     }
 
     /// Labels that only number the servers or the shards: each has its own value, although the label's name mentions a
-    /// cluster. Fewer than three pods are no cluster of their own.
+    /// cluster. Fewer than three pods are not a cluster of their own.
     private func numberingLabels(_ sets: [StatefulSet]) -> [String] {
         let servers = sets.filter { $0.isOneServer || ($0.replicas == 2 && SetRole.roleHint(by: $0) == nil) }
         guard servers.count > 1 else { return [] }
