@@ -198,3 +198,13 @@ extension ShellRun {
         return .success
     }
 }
+
+extension ShellRun.ExitStatus {
+    var inverted: ShellRun.ExitStatus {
+        switch self {
+        case .success: .failure
+        case .failure: .success
+        default: .undecided
+        }
+    }
+}

@@ -390,13 +390,3 @@ package struct ShellRun {
         return belowTopLevel { $0.run(statement) }
     }
 }
-
-extension ShellRun.ExitStatus {
-    var inverted: ShellRun.ExitStatus {
-        switch self {
-        case .success: .failure
-        case .failure: .success
-        default: .undecided
-        }
-    }
-}

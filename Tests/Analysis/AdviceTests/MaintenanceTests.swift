@@ -205,7 +205,7 @@ import Testing
         #expect(try end(.drain("node1"), model) == .hangs)
         let measures = try Models.load("two-nodes-six-pods").measures(of: [.drain], afterChangeTo: model)
         #expect(measures.contains { $0.name == "a drain of node1 is ever done" && $0.effect == .worse })
-        #expect(!model.proposals().contains { $0.kind == .disruptionBudget })
+        #expect(model.proposals().first { $0.kind == .disruptionBudget }?.title.hasPrefix("Raise") == true)
     }
 
     @Test func whatWasOverBeforeTheFaultIsNotCharged() {

@@ -64,6 +64,14 @@ struct FirstAnswerTests {
         #expect(text.contains("its script exits if POD_IP is not set") == isNeeded, "\(result)")
     }
 
+    @Test func aPlanPromisesNothingAboutAScriptThatIsNotUnderstood() throws {
+        let servers: String = Self.servers.replacing(
+            "[redis-server, /conf/redis.conf]",
+            with: "[sh, -c, 'redis-server /conf/redis.conf & redis-cli --cluster add-node a:1 b:1; wait']")
+        let result = try run("app --goal drain --runs 4", servers: servers)
+        #expect(result.output.spacedWords.joined(separator: " ").contains("may prevent that"), "\(result)")
+    }
+
     @Test func sentinelsBesideAClusterAreIgnored() throws {
         let sentinels: String = """
             kind: StatefulSet
@@ -106,6 +114,17 @@ struct FirstAnswerTests {
         let result = try run("app --no-advice --runs 2", servers: servers)
         let text: String = result.output.spacedWords.joined(separator: " ")
         #expect(text.contains("creates a new, empty cluster") == !hasClaims, "\(result)")
+    }
+
+    @Test(arguments: [("v1beta1", true), ("v1beta2", false)])
+    func anOldResourceNeedsNoSwitchForItsVolume(version: String, hasVolume: Bool) throws {
+        let resource: String = OperatorManifests.redisCluster(
+            ["storage: {volumeClaimTemplate: \(OperatorManifests.claim)}"],
+            kubernetes: "image: 'quay.io/opstree/redis:v6.2.5'"
+        ).replacing("v1beta2", with: version)
+        let result = try run("capacity app", servers: resource)
+        #expect(result.output.contains("exceeds the volume") == hasVolume, "\(result)")
+        #expect(try run("app --no-advice --runs 2 --fail-on kill-master", servers: resource).status != 0)
     }
 
     @Test(arguments: [("v6.2.5", false), ("v7.0.15", true)])

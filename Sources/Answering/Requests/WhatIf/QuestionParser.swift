@@ -115,7 +115,7 @@ private struct QuestionParser {
         question.changes.append(
             .init(
                 position: duration.position, name: .key("demand.peakFor"), typedName: "for",
-                values: try values(in: duration.value, at: duration.position)))
+                values: try question.values(in: duration.value, at: duration.position)))
         pendingParameters.removeAll { $0.position == duration.position }
     }
 
@@ -257,7 +257,7 @@ private struct QuestionParser {
         var chains = [chain]
         for (eventIndex, event) in chain.enumerated() {
             for (index, parameter) in event.parameters.enumerated() {
-                let values = try values(in: parameter.value, at: parameter.position)
+                let values = try question.values(in: parameter.value, at: parameter.position)
                 guard chains.count * values.count <= WhatIfQuestion.maxAlternatives else {
                     throw question.error(
                         at: parameter.position,
@@ -300,7 +300,7 @@ private struct QuestionParser {
     }
 
     private mutating func readChange(_ spelling: String, _ value: String, at position: Int) throws(QuestionError) {
-        let values = try values(in: value, at: position)
+        let values = try question.values(in: value, at: position)
         if let pendingThen {
             throw question.error(
                 at: [pendingThen, position], "a change applies from the start, and can't follow an event",
@@ -366,28 +366,6 @@ private struct QuestionParser {
             return "\(name.text)=\(value)"
         } catch {
             return error.correction.first ?? "\(name.text)=\(value)"
-        }
-    }
-
-    /// The values of a list or a range, of which there is at least one. In `2,5,10s` all have the last one's unit.
-    private func values(in text: String, at position: Int) throws(QuestionError) -> [String] {
-        // `1,500` and `20,000/s` are numbers, but `100,200ms` and `1000,2000` are lists.
-        if text.wholeMatch(of: /\d{1,2}(,\d{3})+(\/\w+)?|\d{1,3}(,\d{3})*,0\d\d(,\d{3})*\D*/) != nil {
-            return [text.replacing(",", with: "")]
-        }
-        if text.isEmpty { return [text] }
-        // A range of integers, such as `3..6`, has a default step of 1.
-        let step = text.wholeMatch(of: /\d+\.\.\d+/) == nil ? "" : ":1"
-        do {
-            let values = try Factor.read(["values=\(text)\(step)"], option: "what-if").flatMap(\.values)
-            // Numbers from 1000 on don't get the unit, because `1000,2s` hardly means 1000 s.
-            guard let last = values.last?.wholeMatch(of: /[\d.]+(?<unit>[a-zA-Z%]+)/),
-                values.dropLast().allSatisfy({ (Double($0) ?? .infinity) < 1000 })
-            else { return values }
-            return values.dropLast().map { $0 + last.unit } + values.suffix(1)
-        } catch {
-            let problem = error.diagnostics[0]
-            throw question.error(at: position, "\(problem.what): \(problem.why); \(problem.instead)")
         }
     }
 

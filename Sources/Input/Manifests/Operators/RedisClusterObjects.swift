@@ -20,7 +20,7 @@ struct RedisClusterObjects {
         clusterSize = spec.integer("clusterSize", in: 1...WorkloadManifest.replicaLimit) ?? 0
         kubernetesConfig = spec.child("kubernetesConfig")
         pod = RedisClusterPod(
-            spec, kubernetesConfig, resource.release, running: running.first { $0["kind"]?.text == "StatefulSet" })
+            spec, kubernetesConfig, of: resource, running: running.first { $0["kind"]?.text == "StatefulSet" })
     }
 
     /// Also logs errors and warnings. `finishResource` comes last, because it warns of every field not read by then.

@@ -13,6 +13,8 @@ struct RedisClusterPod {
     /// A running StatefulSet, which shows the preStop hook of the operator's version.
     private let running: YAMLNode?
     private let release: OperatorRelease
+    /// The input does not show the operator, and the resource has the API version of its first releases.
+    private let mayBeOldOperator: Bool
     private let hasTLS: Bool
     private var hasPassword = false
     /// maxmemory as a percentage of the memory limit; nil if it is not set.
@@ -25,8 +27,9 @@ struct RedisClusterPod {
     private var mounts: [YAMLDraft] = []
     private var volumes: [YAMLDraft] = []
 
-    init(_ cluster: ManifestFields, _ kubernetes: ManifestFields?, _ release: OperatorRelease, running: YAMLNode?) {
-        self.release = release
+    init(_ cluster: ManifestFields, _ kubernetes: ManifestFields?, of resource: OperatorResource, running: YAMLNode?) {
+        release = resource.release
+        mayBeOldOperator = release.tag == nil && resource.node["apiVersion"]?.text?.hasSuffix("/v1beta1") == true
         self.cluster = cluster
         self.kubernetes = kubernetes
         self.running = running
@@ -52,7 +55,7 @@ struct RedisClusterPod {
 
     /// generateStatefulSetsDef, getVolumeMount.
     private mutating func readStorage() {
-        let isPersistent = cluster.boolean("persistenceEnabled")
+        var isPersistent = cluster.boolean("persistenceEnabled")
         guard let storage = cluster.child("storage") else {
             if isPersistent {
                 cluster.warn(
@@ -60,6 +63,14 @@ struct RedisClusterPod {
                     instead: "add storage.volumeClaimTemplate")
             }
             return
+        }
+        let hasNewerField: Bool = cluster.has("persistenceEnabled") || storage.has("nodeConfVolume")
+        if mayBeOldOperator, !hasNewerField, storage.has("volumeClaimTemplate") {
+            isPersistent = true
+            storage.warn(
+                of: "volumeClaimTemplate",
+                "it is assumed to hold the data, but from version 0.12 on the operator also needs persistenceEnabled",
+                instead: "add the operator's Deployment to the input, or persistenceEnabled: true under spec")
         }
         if isPersistent {
             dataClaim = Self.claim("volumeClaimTemplate", of: storage)

@@ -60,7 +60,7 @@ struct ContainerRights {
         return .fails(
             "\(subject) but would run as root, so the kubelet refuses it",
             advice: node["securityContext"]?["runAsUser"]?.text == "0"
-                ? "remove runAsUser: 0 from that container, or give it runAsNonRoot: false"
+                ? "remove runAsUser: 0 from \(YAMLNode.shortened(container.name)), or give it runAsNonRoot: false"
                 : "set runAsUser and fsGroup to a user other than root, such as 999")
     }
 

@@ -59,7 +59,13 @@ struct OverviewAnswer {
         }
         guard !cluster.fixes.isEmpty else { return [] }
         let steps: [String] = cluster.fixes.map { "\($0.key ?? "\($0.id)"): \($0.brief ?? $0.title)." }
-        let outcome: String? = cluster.plan.flatMap { $0.meetsGoal ? "Then \($0.aim)." : nil }
+        let isPartlyRead: Bool = cluster.missing?.contains { $0.id == "notUnderstood" } == true
+        let outcome: String? = cluster.plan.flatMap { plan in
+            guard plan.meetsGoal else { return nil }
+            return isPartlyRead
+                ? "Then \(plan.aim) as simulated, but the input that is not understood may prevent that."
+                : "Then \(plan.aim)."
+        }
         return steps.notes(.plan) + [outcome, patch.map(Self.whereFilesAre)].notes(.plan)
     }
 

@@ -44,8 +44,8 @@ struct WhatIfAnswer {
         }.notes(.why)
     }
 
-    /// Of several alternatives, the answer explains the one to which the advice points. If that can't run, or the result
-    /// does not name it, it explains the one with the largest effect.
+    /// Of several alternatives, the answer explains the one to which the advice points. If that can't run, or the
+    /// result does not name it, it explains the one with the largest effect.
     private var explained: DiffResult.Cluster? {
         let possible: [DiffResult.Cluster] = notes.table.clusters
         return possible.first { $0.alternative?.isNext == true } ?? possible.first { $0.harmClause != nil }
