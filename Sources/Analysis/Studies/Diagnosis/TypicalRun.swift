@@ -1,5 +1,6 @@
 import Assessment
 import ClusterModel
+import Statistics
 
 /// The run that explains an event's median downtime, and the usual length of each of its stages.
 ///
@@ -12,8 +13,12 @@ struct TypicalRun {
 
     /// Nil without runs.
     ///
-    /// - Parameter runs: runs whose downtime ends.
-    init?(in runs: [FaultRun], median: Double) {
+    /// - Parameter total: the median that is shown, ns. It may come from a larger sample than the result has.
+    init?(of result: FaultResult, explaining total: Double) {
+        let runs: [FaultRun] = result.runs.filter(\.downtime.isFinite)
+        // A slightly different median must not select other runs, or two commands would show different stages.
+        let own: Double = result.downtime.p50.value
+        let median: Double = abs(own - total) <= 0.05 * total && total.isFinite ? own : total
         // A failover and a quick restart can take equally long, so the median run itself may be an unusual one.
         let sorted: [FaultRun] = runs.sorted { abs($0.downtime - median) < abs($1.downtime - median) }
         let near: Int = sorted.count { abs($0.downtime - median) <= 0.25 * median }
@@ -22,7 +27,7 @@ struct TypicalRun {
         let alike: [FaultRun] = Self.largestGroup(of: Self.largestGroup(of: nearest, by: \.mainStage), by: \.course)
         guard let run = alike.first else { return nil }
         self.run = run
-        stageTimes = median.isFinite && near > 0 ? Self.stageTimes(of: alike, addingUpTo: median) : nil
+        stageTimes = median.isFinite && near > 0 ? Self.stageTimes(of: alike, addingUpTo: total) : nil
     }
 
     /// Of equally large groups, the one that begins first.

@@ -81,6 +81,14 @@ struct AnswerLawTests {
         #expect(try session.whatIf(question.words).result.clusters[0].addedChanges(to: question.changes) == ["pdb=2"])
     }
 
+    /// The medians of `run` and `what-if` come from different samples here, and differ by 12 ms.
+    @Test func nearlyEqualMediansHaveTheSameStages() throws {
+        var random = RandomStream(key: 9110)
+        let session = try LawSession(.drawn(from: &random), seed: 9110, tally: LawTally())
+        session.check(LawQuestion(event: ["upgrade-workers"]))
+        #expect(session.tally.breaches.isEmpty)
+    }
+
     /// A longer grace period leaves this cluster's median downtime alone, but lets full servers come back.
     @Test func aGainThatTheMedianHidesIsShown() throws {
         var random = RandomStream(key: 9077)
