@@ -105,10 +105,11 @@ struct UnreadItemTests {
                 && Ledger().read().model.answer(.restartAll) == .fails)
     }
 
-    @Test func aSelectorWithoutPodsGetsAWarning() throws {
+    @Test(arguments: [("ledger-servers", true), ("ledg", true), ("checkout", false)])
+    func aBudgetWithoutPodsGetsAWarningIfItIsNamedAfterTheServers(label: String, warns: Bool) throws {
         let budget = Ledger.object(
-            "PodDisruptionBudget", "maxUnavailable: 1, selector: {matchLabels: {app: x}}", group: "policy")
-        #expect(try Ledger(objects: [budget]).read().warnings.contains { $0.what.contains("selects no pod") })
+            "PodDisruptionBudget", "maxUnavailable: 1, selector: {matchLabels: {app: \(label)}}", group: "policy")
+        #expect(try Ledger(objects: [budget]).read().warnings.contains { $0.what.contains("selects no pod") } == warns)
         #expect(try !Ledger().read().warnings.contains { $0.what.contains("selects no pod") })
     }
 

@@ -56,9 +56,11 @@ package struct SelectingObjects {
         let labelsOfAllPods = labels + deployment.objects.pods.map(\.labels) + templateLabels
         func warnIfUnmatched(_ node: YAMLNode?, _ subject: String, _ object: ListedObject) {
             guard let node, !labelsOfAllPods.contains(where: LabelSelector(node).matches) else { return }
-            let advice = "to select the servers, use \(PrintableText.line(of: deployment.serverSelector.option))"
+            let selector: String = PrintableText.line(of: deployment.serverSelector.option)
+            let advice: String = "if it is meant for the servers, use \(selector)"
             notes.advise(
-                at: node.location, "\(subject) selects no pod in the input", "it has no effect", instead: advice)
+                at: node.location, "\(subject) selects no pod in the input", "it does not apply to the servers",
+                instead: advice)
             notes.findings.append(
                 Finding(
                     .idleSelector, .warning, object.key.reference, "\(subject) selects no pod in the input",
@@ -67,7 +69,7 @@ package struct SelectingObjects {
         }
         for object in objects where (object.key.namespace ?? deployment.roster.namespace) == deployment.roster.namespace
         {
-            if object.key.kind == "PodDisruptionBudget" {
+            if object.key.kind == "PodDisruptionBudget", isNamedAfterServers(object) {
                 warnIfUnmatched(object.node["spec"]?["selector"], "the PodDisruptionBudget", object)
             }
             guard object.key.isWorkload, deployment.roster.sets.contains(where: { $0.name == object.key.name }) else {
@@ -80,6 +82,15 @@ package struct SelectingObjects {
             for constraint in spec?["topologySpreadConstraints"]?.elements ?? [] {
                 warnIfUnmatched(constraint["labelSelector"], "a topology spread constraint", object)
             }
+        }
+    }
+
+    /// The input often lacks the pods of other applications, and their budgets must not be pointed at the servers.
+    private func isNamedAfterServers(_ budget: ListedObject) -> Bool {
+        let values: [String] = (budget.node["spec"]?["selector"]?["matchLabels"]?.entries ?? []).compactMap(
+            \.value.text)
+        return deployment.roster.sets.contains { set in
+            budget.key.name.contains(set.name) || values.contains { $0.contains(set.name) || set.name.hasPrefix($0) }
         }
     }
 }
