@@ -1,9 +1,10 @@
 import ModelFile
+import SavedText
 import ScratchModels
 import SystemModel
 import Testing
 
-@Suite("The namespace of a kustomization")
+@Suite("A kustomization that needs no rendering")
 struct KustomizedNamespaceTests {
     @Test func theOutermostOneApplies() throws {
         let files = try Ledger().write(isRunning: false)
@@ -15,5 +16,17 @@ struct KustomizedNamespaceTests {
         #expect(try files.read().model.name == "live/ledger")
         try files.write("namespace: stage\nresources: [..]\n", to: "kubernetes/stage/kustomization.yaml")
         #expect(try files.errors().contains { $0.contains("a second namespace") })
+    }
+
+    @Test(arguments: [("all.yaml", true), ("all.yaml, budget.yaml", false)])
+    func aFileThatItLeavesOutGetsAWarning(resources: String, warns: Bool) throws {
+        let files = try Ledger().write(isRunning: false)
+        let budget: String = Ledger.object(
+            "PodDisruptionBudget", "maxUnavailable: 1, selector: {matchLabels: {app: ledger}}", group: "policy")
+        try files.write(budget, to: "kubernetes/budget.yaml")
+        try files.write("kind: ConfigMap\nmetadata: {name: unused}\n", to: "kubernetes/unused.yaml")
+        try files.write("resources: [\(resources)]\n", to: "kubernetes/kustomization.yaml")
+        let unlisted = try files.read().warnings.filter { $0.what.contains("does not list") }
+        #expect(unlisted.map(\.location.file) == (warns ? ["\(files.path)/kubernetes/budget.yaml"] : []))
     }
 }

@@ -43,6 +43,7 @@ struct ChosenFiles {
         resolveListing(log)
         found.usePodTable(for: &listing, &notes, log)
         manifests = found.manifests.inKustomizedNamespaces(log)
+        found.manifests.warnOfUnlistedFiles(&notes)
         if let namespace = texts.inputFiles.namespace { place(in: namespace, log) }
         manifests += found.podsOfTable(among: manifests, &notes)
         manifests += found.workersOfTable(among: manifests, &notes)

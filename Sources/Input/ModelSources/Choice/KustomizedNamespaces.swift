@@ -39,6 +39,26 @@ extension FoundFiles.ManifestFiles {
         return ListedObject.editing(documents, edits)
     }
 
+    /// Warns of the files beside a kustomization that it leaves out, if the servers may use their objects.
+    func warnOfUnlistedFiles(_ notes: inout Notes) {
+        let layers = plainKustomizations.map { NamespaceLayer($0.node, at: $0.path) }
+        guard !layers.isEmpty else { return }
+        let objects: [ListedObject] = ListedObject.all(in: documents)
+        let use = ObjectUse(objects)
+        let folders = Set<String>(layers.map { PathText.folder(of: $0.path) })
+        var seen: Set<String> = []
+        for object in objects where object.key.isNamespaced && !object.key.isState && !object.isLive {
+            guard let file = object.node.location.file, folders.contains(PathText.folder(of: file)),
+                use.mayUse(object.node), seen.insert(file).inserted, !layers.contains(where: { $0.lists(file) })
+            else { continue }
+            let folder: String = ShellArgument.quoted(PathText.folder(of: file))
+            notes.warn(
+                at: object.node.location, "the kustomization in this folder does not list \(object.key.reference)",
+                "the answer assumes that it is deployed in another way",
+                instead: "if it is not, run kubectl kustomize \(folder) | rehearse -")
+        }
+    }
+
     /// Rejects kustomizations that are named or piped in, like those in a directory.
     func refuseKustomizations(beside texts: FileTexts, _ log: DiagnosticLog) {
         for (node, path) in kustomizations {
