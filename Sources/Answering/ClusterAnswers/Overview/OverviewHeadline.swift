@@ -43,7 +43,7 @@ package struct OverviewHeadline {
         if let outage = CurrentDowntime(state) { return outage.clause }
         if let defect = state.model.defect { return defect.rawValue }
         if let overload = study.assessment.overload, overload.isCertain { return overload.verdict }
-        if let pods = PendingPods(of: state.model), pods.reason.contains(/unbound|available persistent volumes/) {
+        if let pods = PendingPods(of: state.model), pods.lacksVolume {
             return "with only the volumes in the input, \(pods.count) of \(state.servers.count) pods can't start"
         }
         if !pending.isEmpty, events.first?.status != .down {

@@ -1,6 +1,7 @@
 /// The scheduler's filters VolumeBinding and VolumeRestrictions, and the checks before them.
 enum VolumeFilter {
     static let unboundReason = "pod has unbound immediate PersistentVolumeClaims"
+    static let noVolumeReason = "node(s) didn't find available persistent volumes to bind"
 
     /// The problem that ends the cycle before any node is checked; nil if there is none.
     ///
@@ -56,7 +57,7 @@ enum VolumeFilter {
         }
         // Claims that are still unbound here wait for their first consumer.
         if !claims.unbound.isEmpty, !VolumeBinder.canBind(claims.unbound, on: node, in: objects) {
-            reasons.append("node(s) didn't find available persistent volumes to bind")
+            reasons.append(noVolumeReason)
         }
         return reasons
     }

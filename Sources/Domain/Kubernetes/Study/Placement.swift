@@ -10,6 +10,12 @@ package enum Placement: Sendable, Hashable, CustomStringConvertible {
         if case .node(let name) = self { name } else { nil }
     }
 
+    /// Whether the pod is Pending because no volume can be bound to one of its claims.
+    package var lacksVolume: Bool {
+        guard case .pending(let reason) = self else { return false }
+        return reason.contains(VolumeFilter.unboundReason) || reason.contains(VolumeFilter.noVolumeReason)
+    }
+
     package var description: String {
         switch self {
         case .node(let name): name

@@ -9,6 +9,7 @@ package struct PendingPods {
     package let firstName: String
     /// The scheduler's message for the first pod.
     package let reason: String
+    package let lacksVolume: Bool
 
     /// The check is skipped above this pods × pods × nodes, because it would take too long.
     private static let maxWork: Int = 2_000_000
@@ -27,5 +28,6 @@ package struct PendingPods {
         count = waiting.count
         firstName = deployment.roster.name(of: first)
         self.reason = reason
+        lacksVolume = assignment[first].lacksVolume
     }
 }
