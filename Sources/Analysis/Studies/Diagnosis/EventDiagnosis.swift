@@ -111,7 +111,7 @@ package struct EventDiagnosis {
     }
 
     private init(typicalRunOf result: FaultResult, median: Double, _ model: SystemModel) {
-        let typical: TypicalRun? = TypicalRun(of: result, explaining: median)
+        let typical: TypicalRun? = TypicalRun(in: result.runs.filter(\.downtime.isFinite), median: median)
         self.init(downtimeOf: typical?.run ?? result.runs[0], times: typical?.stageTimes ?? [:], model)
         if let typical, typical.stageTimes == nil, downtime != nil {
             prepend("runs vary widely; in one of \(CauseReader.time(typical.run.downtime)), ")

@@ -1,6 +1,5 @@
 import Assessment
 import ClusterModel
-import Statistics
 
 /// The run that explains an event's median downtime, and the usual length of each of its stages.
 ///
@@ -13,21 +12,24 @@ struct TypicalRun {
 
     /// Nil without runs.
     ///
-    /// - Parameter total: the median that is shown, ns. It may come from a larger sample than the result has.
-    init?(of result: FaultResult, explaining total: Double) {
-        let runs: [FaultRun] = result.runs.filter(\.downtime.isFinite)
-        // A slightly different median must not select other runs, or two commands would show different stages.
-        let own: Double = result.downtime.p50.value
-        let median: Double = abs(own - total) <= 0.05 * total && total.isFinite ? own : total
+    /// - Parameter runs: runs whose downtime ends.
+    init?(in runs: [FaultRun], median: Double) {
         // A failover and a quick restart can take equally long, so the median run itself may be an unusual one.
         let sorted: [FaultRun] = runs.sorted { abs($0.downtime - median) < abs($1.downtime - median) }
         let near: Int = sorted.count { abs($0.downtime - median) <= 0.25 * median }
         let nearest: [FaultRun] =
             near > 0 ? Array(sorted.prefix(near)) : Array((sorted.filter { $0.downtime > median } + sorted).prefix(1))
-        let alike: [FaultRun] = Self.largestGroup(of: Self.largestGroup(of: nearest, by: \.mainStage), by: \.course)
+        let alike: [FaultRun] = Self.largestGroup(of: Self.withCommonestMainStage(nearest), by: \.course)
         guard let run = alike.first else { return nil }
         self.run = run
-        stageTimes = median.isFinite && near > 0 ? Self.stageTimes(of: alike, addingUpTo: total) : nil
+        stageTimes = median.isFinite && near > 0 ? Self.stageTimes(of: alike, addingUpTo: median) : nil
+    }
+
+    /// Includes the runs in which that stage is nearly the longest. If two stages are about equally long, leaving those
+    /// runs out would overstate one stage, and make the average depend on which was ahead in each run.
+    private static func withCommonestMainStage(_ runs: [FaultRun]) -> [FaultRun] {
+        guard let stage = largestGroup(of: runs, by: \.mainStage).first?.mainStage else { return runs }
+        return runs.filter { run in run.mainStage.map { run.time(in: stage) >= 0.6 * run.time(in: $0) } ?? false }
     }
 
     /// Of equally large groups, the one that begins first.

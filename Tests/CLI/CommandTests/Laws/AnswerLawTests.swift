@@ -81,8 +81,8 @@ struct AnswerLawTests {
         #expect(try session.whatIf(question.words).result.clusters[0].addedChanges(to: question.changes) == ["pdb=2"])
     }
 
-    /// The medians of `run` and `what-if` come from different samples here, and differ by 12 ms.
-    @Test func nearlyEqualMediansHaveTheSameStages() throws {
+    /// Two stages take about 9 s here, and `run` and `what-if` differ on which is longer in some runs.
+    @Test func nearlyTiedStagesAreExplainedAlike() throws {
         var random = RandomStream(key: 9110)
         let session = try LawSession(.drawn(from: &random), seed: 9110, tally: LawTally())
         session.check(LawQuestion(event: ["upgrade-workers"]))
