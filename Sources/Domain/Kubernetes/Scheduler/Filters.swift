@@ -58,11 +58,7 @@ struct Filters {
     }
 
     private func unschedulable(_ node: NodeSnapshot) -> [String] {
-        let cordon = Taint(key: "node.kubernetes.io/unschedulable", effect: .noSchedule)
-        guard node.node.unschedulable, !pod.spec.tolerations.contains(where: { $0.tolerates(cordon) }) else {
-            return []
-        }
-        return ["node(s) were unschedulable"]
+        Taints.isCordoned(node.node, for: pod.spec) ? ["node(s) were unschedulable"] : []
     }
 
     private func insufficientResources(_ node: NodeSnapshot) -> [String] {
@@ -187,5 +183,11 @@ enum Taints {
         node.taints.first { taint in
             taint.effect != .preferNoSchedule && !spec.tolerations.contains { $0.tolerates(taint) }
         }
+    }
+
+    /// Kubernetes gives every cordoned node a taint, which the node's list of taints may not show.
+    static func isCordoned(_ node: KubernetesNode, for spec: PodSpec) -> Bool {
+        let cordon = Taint(key: "node.kubernetes.io/unschedulable", effect: .noSchedule)
+        return node.unschedulable && !spec.tolerations.contains { $0.tolerates(cordon) }
     }
 }

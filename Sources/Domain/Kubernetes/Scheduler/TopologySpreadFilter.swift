@@ -72,7 +72,8 @@ struct SpreadConstraint {
     /// Whether the node belongs to the domains at all.
     func counts(_ node: KubernetesNode, for pod: Pod) -> Bool {
         if honorsAffinity && !RequiredNodeAffinity.admits(node, pod.spec) { return false }
-        return !(honorsTaints && Taints.firstUntolerated(of: node, by: pod.spec) != nil)
+        guard honorsTaints else { return true }
+        return Taints.firstUntolerated(of: node, by: pod.spec) == nil && !Taints.isCordoned(node, for: pod.spec)
     }
 
     /// Counts the node's matching pods in the namespace, except terminating ones. An empty selector matches none.
