@@ -5,13 +5,15 @@ package struct OperatorRelease: Sendable, Equatable {
     package let kind: ClusterOperator.Kind
     /// The tag of its image, without "v"; nil if the input does not show the operator.
     package let tag: String?
-    /// Major, minor and patch of `tag`, or of the newest of `readTags` if `tag` is not a version.
+    /// Major, minor and patch of `tag`, or of the newest possible release if `tag` is not a version.
     private let version: [Int]
 
-    package init(_ kind: ClusterOperator.Kind, tag: String?) {
+    /// - Parameter apiVersion: that of the operator's resource. 0.19.1 is the last redis-operator that serves v1beta1.
+    package init(_ kind: ClusterOperator.Kind, tag: String?, apiVersion: String? = nil) {
         self.kind = kind
         self.tag = tag.map { $0.hasPrefix("v") ? String($0.dropFirst()) : $0 }
-        version = self.tag.flatMap(Self.numbers) ?? Self.numbers(kind.newestTag) ?? []
+        let hasOldAPI: Bool = kind == .redisOperator && apiVersion?.hasSuffix("/v1beta1") == true
+        version = self.tag.flatMap(Self.numbers) ?? Self.numbers(hasOldAPI ? "0.19.1" : kind.newestTag) ?? []
     }
 
     /// Major, minor and patch: `0.22-rc1` is [0, 22, 0]. Nil if the tag is not a version.

@@ -20,7 +20,8 @@ package struct OperatorExpansion {
         documents = inputDocuments.flatMap(Self.objects).filter { OperatorResource($0) == nil }
         for resource in declaredResources { addOrReplace(resource) }
         for index in resources.indices {
-            resources[index].restrict(to: OperatorInstallation(resources[index].kind, among: documents).release, notes)
+            let installation = OperatorInstallation(resources[index].kind, of: resources[index].node, among: documents)
+            resources[index].restrict(to: installation.release, notes)
             resources[index].hasDerivedPods = !documents.filter(Self.isWorkload).contains(where: resources[index].owns)
             expand(resources[index])
         }

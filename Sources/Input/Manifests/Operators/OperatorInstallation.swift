@@ -11,7 +11,8 @@ struct OperatorInstallation {
     /// Nil if it is unknown, or if any of several replicas may hold the lease.
     let worker: String?
 
-    init(_ kind: OperatorResource.Kind, among objects: [YAMLNode]) {
+    /// - Parameter resource: one of its resources, or a reference to one.
+    init(_ kind: OperatorResource.Kind, of resource: YAMLNode, among objects: [YAMLNode]) {
         func image(_ object: YAMLNode) -> YAMLNode? {
             let containers = (object["spec"]?["template"] ?? object)["spec"]?["containers"]?.elements ?? []
             return containers.compactMap { $0["image"] }.first {
@@ -32,7 +33,8 @@ struct OperatorInstallation {
         let tags = Set(images.map { String(Self.nameAndTag($0).dropFirst().first ?? "untagged") }).sorted()
         // Several versions are joined as "A or B", which then counts as an unknown release.
         let tag = YAMLNode.shortened(PrintableText.line(of: tags.joined(separator: " or ")))
-        release = OperatorRelease(kind.controller, tag: tags.isEmpty ? nil : tag)
+        release = OperatorRelease(
+            kind.controller, tag: tags.isEmpty ? nil : tag, apiVersion: resource["apiVersion"]?.text)
         location = images.first?.location
         if pods.isEmpty {
             isRunning = deployments.first?["spec"]?["replicas"]?.text != "0"

@@ -26,9 +26,10 @@ package struct OperatorReader {
         guard let owner = owners.first(where: { OperatorResource.Kind(groupOf: $0) != nil }),
             let kind = OperatorResource.Kind(groupOf: owner)
         else { return }
-        let installation = OperatorInstallation(kind, among: manifests.sources.map(\.node))
         let sets = deployment.roster.sets
         let resourceManifest = manifests.operatorResources.first { sets.compactMap(workload).contains(where: $0.owns) }
+        let installation = OperatorInstallation(
+            kind, of: resourceManifest?.node ?? owner, among: manifests.sources.map(\.node))
         resource = ManagedResource(
             name: sets[0].template.labels[ManagedResource.clusterLabel] ?? owner["name"]?.text ?? "",
             release: installation.release, hasDerivedPods: resourceManifest?.hasDerivedPods ?? false)
