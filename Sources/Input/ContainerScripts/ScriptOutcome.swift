@@ -46,6 +46,19 @@ package struct ScriptOutcome {
             fatal?.isCertain = false
         }
     }
+
+    /// The `--cluster` command that ends the script if the server is in a cluster already: `add-node` or `create`.
+    /// Nil if the script first asks about the cluster, since it may then skip the command.
+    package var joinThatFailsAtRestart: String? {
+        for command in commands where !command.isInBackground {
+            guard let call = command.clientCall else { continue }
+            let action: String? = call.clusterArguments.first
+            let isPing: Bool = action == nil && call.redisCommands.allSatisfy { $0.first?.lowercased() == "ping" }
+            if call.isReadOnly, !isPing { return nil }
+            if command.mustSucceed, !command.isSubstituted, action == "add-node" || action == "create" { return action }
+        }
+        return nil
+    }
 }
 
 extension ShellRun {

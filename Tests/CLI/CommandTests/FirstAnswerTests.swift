@@ -72,6 +72,56 @@ struct FirstAnswerTests {
         #expect(result.output.spacedWords.joined(separator: " ").contains("may prevent that"), "\(result)")
     }
 
+    @Test(arguments: [
+        ("set -e; START; if [ $HOSTNAME != redis-0 ]; then JOIN; fi; wait", true),
+        ("START; JOIN; wait", false),
+        ("set -e; START; JOIN || true; wait", false),
+        ("set -e; START; if [ ! -f /data/nodes.conf ]; then JOIN; fi; wait", false),
+        ("set -e; START; if ! redis-cli cluster info | grep -q :ok; then JOIN; fi; wait", false),
+    ])
+    func aPlanWithClaimsWarnsOfAScriptThatJoinsAtEachStart(script: String, crashes: Bool) throws {
+        let line: String = script.replacing("START;", with: "redis-server /conf/redis.conf &")
+            .replacing("JOIN", with: "redis-cli --cluster add-node a:1 b:1")
+        let servers: String = ClusterDump(hasClaims: false, hasPods: false).text
+            .replacing("[redis-server, /conf/redis.conf]", with: "[sh, -c, '\(line)']")
+        let text: String = try run("app --goal delete-master --runs 4", servers: servers).output
+            .spacedWords.joined(separator: " ")
+        #expect(text.contains("claims: ") && text.contains("restarted pods crash") == crashes, "\(text)")
+    }
+
+    @Test func aPlanNamesAClaimThatIsNotMounted() throws {
+        let servers: String = Self.servers.replacing(/,? ?\{name: data, mountPath: \/data\}/, with: "")
+        let text: String = try run("app --goal delete-master --runs 4", servers: servers).output
+        #expect(text.spacedWords.joined(separator: " ").contains("claim data keeps nothing"), "\(text)")
+    }
+
+    @Test(arguments: [("true", true), ("mkdir /tls", false), ("cp -r /conf /tls", false)])
+    func aStartScriptDoesNotHideAMissingCertificate(command: String, isMissing: Bool) throws {
+        let servers: String = Self.servers
+            .replacing("dir /data", with: "dir /data\n    tls-port 6380\n    tls-cert-file /tls/tls.crt")
+            .replacing(
+                "[redis-server, /conf/redis.conf]", with: "[sh, -c, '\(command); exec redis-server /conf/redis.conf']")
+        let result = try run("check app --verbose", servers: servers)
+        let text: String = (result.output + result.errors).spacedWords.joined(separator: " ")
+        #expect(text.contains("no volume provides the path of tls-cert-file") == isMissing, "\(result)")
+    }
+
+    @Test(arguments: [("Honor", false), ("Ignore", true)])
+    func aSpreadThatHonorsTaintsLeavesOutACordonedWorker(policy: String, staysPending: Bool) throws {
+        let spread: String =
+            "topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: "
+            + "DoNotSchedule, nodeTaintsPolicy: \(policy), labelSelector: {matchLabels: {app: redis}}}]"
+        let servers: String = ClusterDump(workers: 3, hasPods: false).text
+            .replacing(/( +)containers:/) { "\($0.1)\(spread)\n\($0.0)" }
+        let result = try run("what-if app drain --runs 4", servers: servers)
+        #expect(result.output.contains("Pending") == staysPending && result.status == 0, "\(result)")
+    }
+
+    @Test func draftsInSeveralFilesNeedNotBeDeleted() throws {
+        let result = try run("app", beside: Self.servers.replacing("replicas: 6", with: "replicas: 9"))
+        #expect(result.status == 1 && result.errors.contains("name only the paths that you deploy"), "\(result)")
+    }
+
     @Test func sentinelsBesideAClusterAreIgnored() throws {
         let sentinels: String = """
             kind: StatefulSet
@@ -125,6 +175,15 @@ struct FirstAnswerTests {
         let result = try run("capacity app", servers: resource)
         #expect(result.output.contains("exceeds the volume") == hasVolume, "\(result)")
         #expect(try run("app --no-advice --runs 2 --fail-on kill-master", servers: resource).status != 0)
+    }
+
+    @Test(arguments: [("v1beta1", "0.19.1"), ("v1beta2", "0.26.0")])
+    func theAssumedOperatorServesTheResourcesVersion(version: String, release: String) throws {
+        let resource: String = OperatorManifests.redisCluster(
+            ["persistenceEnabled: true", "storage: {volumeClaimTemplate: \(OperatorManifests.claim)}"]
+        ).replacing("v1beta2", with: version)
+        let result = try run("app --runs 2 -o wide", servers: resource)
+        #expect(result.output.contains(release), "\(result)")
     }
 
     @Test(arguments: [("v6.2.5", false), ("v7.0.15", true)])

@@ -11,6 +11,9 @@ package struct UnreadItem: Sendable, Equatable {
         case upgrades
     }
 
+    /// The ID of a script that fails when it adds a server to the cluster again.
+    package static let joinAtRestartID: String = "script/join"
+
     /// Its name in a policy file: `hook/preStop`, `sidecar/agent`.
     package let id: String
     /// A clause that says what is not understood. It never has a secret.

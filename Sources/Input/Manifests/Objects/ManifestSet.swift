@@ -231,11 +231,11 @@ package struct ManifestSet {
         guard nodesByKey[key] == nil || kind == "Namespace" else {
             let first = self.source(kind, name.namespace, name.name)?.node.location
             let otherDefinition = first.map { ", and \($0.fileAndLine) also defines it" } ?? ""
-            let folders = Set<String>([first?.file, node.location.file].compactMap { $0.map(PathText.folder) })
+            let isInOneFile: Bool = first?.file == node.location.file
             notes.log.error(
                 at: node.location, "\(kind) \(name.name) is defined twice",
                 "a cluster can have only one\(otherDefinition)",
-                instead: folders.count > 1 ? "name only the path that is deployed" : "delete one of the two")
+                instead: isInOneFile ? "delete one of the two" : "name only the paths that you deploy, or delete one")
             return
         }
         nodesByKey[key] = node

@@ -100,6 +100,13 @@ package struct ServerStartup {
                     + "\(YAMLNode.shortened(name)) is not set, and the manifests don't set it",
                 of: pods.set.reference, at: rights.node.location, affecting: .restarts)
         }
+        if let action = outcome.joinThatFailsAtRestart {
+            notes.doubt(
+                UnreadItem.joinAtRestartID,
+                "the container \(YAMLNode.shortened(container.name)) may never start again: its script has set -e, and "
+                    + "--cluster \(action) fails if the server is in a cluster already",
+                of: pods.set.reference, at: rights.node.location, affecting: .restarts)
+        }
         for refusal in outcome.refusals where isConfiguration(refusal.path, in: container) {
             report(.unknown(refusal.clause), at: rights.node.location)
         }
@@ -131,7 +138,7 @@ package struct ServerStartup {
         }
         let paths = ServerPaths(of: pods.container, pods.set, pods.conf.conf)
         checkWrittenFiles(paths, serverRights)
-        checkReadFiles()
+        checkReadFiles(serverRights)
         if let mount = paths.identityMount { checkOwner(of: mount, initialRights) }
     }
 
@@ -163,7 +170,8 @@ package struct ServerStartup {
         }
     }
 
-    private func mayLackDirectory(of path: String, _ server: ContainerRights) -> Bool {
+    /// - Parameter programs: further programs that count as creating the directory if an argument names it.
+    private func mayLackDirectory(of path: String, _ server: ContainerRights, madeBy programs: [String] = []) -> Bool {
         let directory = PathText.joined(path, "..")
         guard pods.hasOfficialImage, pods.operatorKind == nil, pods.start.untracedCommand == nil,
             ShellText.isKnown(directory),
@@ -172,21 +180,22 @@ package struct ServerStartup {
         // An init container may mount the volume at another path.
         let name = directory.split(separator: "/").last ?? ""
         return !commands.contains { command in
-            ["mkdir", "install", "ln"].contains(command.name)
+            (["mkdir", "install", "ln"] + programs).contains(command.name)
                 && command.words.contains { $0.contains(name) || !ShellText.isKnown($0) }
         }
     }
 
     /// Reports certificates and modules that neither the image nor a volume provides.
-    private mutating func checkReadFiles() {
-        // A script may create any file.
-        guard pods.hasOfficialImage, !pods.start.hasShell, pods.operatorKind == nil else { return }
+    private mutating func checkReadFiles(_ server: ContainerRights) {
+        guard pods.hasOfficialImage, pods.operatorKind == nil else { return }
         let directoriesInImage = ["/data", "/etc/ssl", "/usr/local/lib/redis"]
         let certificates = pods.access.tlsPort == nil ? [] : ["tls-cert-file", "tls-key-file", "tls-ca-cert-file"]
         for name in certificates + ["loadmodule"] {
             guard let line = pods.conf.settings[name], let path = line.arguments.first, path.hasPrefix("/"),
                 !directoriesInImage.contains(where: path.isPath),
-                RedisSetFinder.innermostMount(over: path, in: pods.container) == nil
+                RedisSetFinder.innermostMount(over: path, in: pods.container) == nil,
+                // A script may create the file, but only in a directory that exists.
+                !pods.start.hasShell || mayLackDirectory(of: path, server, madeBy: ["cp", "mv", "tar"])
             else { continue }
             report(.unknown("no volume provides the path of \(name)"), id: "directive/\(name)", at: line.location)
         }
