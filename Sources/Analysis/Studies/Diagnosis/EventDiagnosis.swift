@@ -59,9 +59,9 @@ package struct EventDiagnosis {
             noFailover = usual.noFailover.flatMap { cause.text.contains($0) ? nil : $0 }
         } else if let run = result.runs.first(where: \.isUnfinished) {
             self.init(of: run, in: state.model)
-        } else if let slowest = Self.slowestRun(ifOnlyTailMatters: result, median: median, state.model) {
-            self.init(downtimeOf: slowest, state.model)
-            prepend("in the slowest run, ")
+        } else if let slow = Self.slowRun(ifOnlyTailMatters: result, median: median, state.model) {
+            self.init(downtimeOf: slow, state.model)
+            prepend("in a slow run of \(CauseReader.time(slow.downtime)), ")
         } else {
             self.init(typicalRunOf: result, median: median, state.model)
         }
@@ -121,15 +121,17 @@ package struct EventDiagnosis {
         }
     }
 
+    /// The run over the limit that is nearest to the p99, which answers show as the tail.
     /// Nil unless the median is within the limit, and the tail is far beyond it.
-    private static func slowestRun(ifOnlyTailMatters result: FaultResult, median: Double, _ model: SystemModel)
+    private static func slowRun(ifOnlyTailMatters result: FaultResult, median: Double, _ model: SystemModel)
         -> FaultRun?
     {
         let limit: Double = median == 0 ? 0 : result.kind.defaultLimit(in: model)
-        guard median <= limit, result.downtime.p99.value > max(limit, 2 * median),
-            let slowest = result.runs.filter(\.downtime.isFinite).max(by: { $0.downtime < $1.downtime })
-        else { return nil }
-        return slowest.avoidableDowntime > limit ? slowest : nil
+        let tail: Double = result.downtime.p99.value
+        guard median <= limit, tail > max(limit, 2 * median) else { return nil }
+        let slow: [FaultRun] = result.runs.filter { $0.downtime.isFinite && $0.avoidableDowntime > limit }
+        let target: Double = min(tail, slow.map(\.downtime).max() ?? tail)
+        return slow.min { abs($0.downtime - target) < abs($1.downtime - target) }
     }
 
     private mutating func prepend(_ words: String) {

@@ -56,7 +56,7 @@ struct FigureLaw {
     private func checkSum(_ claim: EventClaim) {
         guard let median = claim.median, let diagnosis = claim.diagnosis, diagnosis.kind != .unfinished else { return }
         // The text says so if it explains another run than a median one. Any other downtime must have its stages.
-        if (diagnosis.downtime ?? diagnosis.text).starts(with: /in the slowest run|runs vary widely/) { return }
+        if (diagnosis.downtime ?? diagnosis.text).starts(with: /in a slow run|runs vary widely/) { return }
         let sum: Double = diagnosis.stages.map(\.time).reduce(0, +)
         tally.expect(
             sum.isWithin(0.02, or: 100, of: median), .figuresBelong,

@@ -39,7 +39,7 @@ struct EventClaim: CustomStringConvertible {
 
     /// The diagnosis is about some of the runs, so another sample may not show it.
     var isOccasional: Bool {
-        diagnosis?.text.contains(/in (some|\d+ of \d+) runs|slowest run|some placements|vary widely/) == true
+        diagnosis?.text.contains(/in (some|\d+ of \d+) runs|slow run|some placements|vary widely/) == true
     }
 
     var description: String {
