@@ -105,10 +105,13 @@ struct UnreadItemTests {
                 && Ledger().read().model.answer(.restartAll) == .fails)
     }
 
-    @Test(arguments: [("ledger-servers", true), ("ledg", true), ("checkout", false)])
-    func aBudgetWithoutPodsGetsAWarningIfItIsNamedAfterTheServers(label: String, warns: Bool) throws {
+    @Test(arguments: [
+        ("app: ledger-servers", true), ("app: ledg", true), ("app: redis", true), ("app: checkout", false),
+        ("app: web, app.kubernetes.io/instance: ledger", false),
+    ])
+    func aPDBWithoutPodsGetsAWarningIfItIsNamedAfterTheServers(label: String, warns: Bool) throws {
         let budget = Ledger.object(
-            "PodDisruptionBudget", "maxUnavailable: 1, selector: {matchLabels: {app: \(label)}}", group: "policy")
+            "PodDisruptionBudget", "maxUnavailable: 1, selector: {matchLabels: {\(label)}}", group: "policy")
         #expect(try Ledger(objects: [budget]).read().warnings.contains { $0.what.contains("selects no pod") } == warns)
         #expect(try !Ledger().read().warnings.contains { $0.what.contains("selects no pod") })
     }

@@ -85,13 +85,18 @@ package struct SelectingObjects {
         }
     }
 
-    /// The input often lacks the pods of other applications, and their budgets must not be pointed at the servers.
+    /// The input often lacks the pods of other applications, and their PDBs must not be pointed at the servers. The
+    /// name of a Helm release is no evidence, because all applications of the release share it.
     private func isNamedAfterServers(_ budget: ListedObject) -> Bool {
-        let values: [String] = (budget.node["spec"]?["selector"]?["matchLabels"]?.entries ?? []).compactMap(
-            \.value.text)
-        return deployment.roster.sets.contains { set in
-            budget.key.name.contains(set.name) || values.contains { $0.contains(set.name) || set.name.hasPrefix($0) }
+        let selector: YAMLNode? = budget.node["spec"]?["selector"]
+        let labels: [YAMLNode] = (selector?["matchLabels"]?.entries ?? [])
+            .filter { !$0.key.hasSuffix("instance") && $0.key != "release" }.map(\.value)
+        let listed: [YAMLNode] = (selector?["matchExpressions"]?.elements ?? []).flatMap {
+            $0["values"]?.elements ?? []
         }
+        let names: [String] = [budget.key.name] + (labels + listed).compactMap(\.text)
+        let hints: [String] = ["redis", "valkey"] + deployment.roster.sets.map(\.name)
+        return names.contains { name in hints.contains { name.contains($0) || $0.hasPrefix(name) } }
     }
 }
 
