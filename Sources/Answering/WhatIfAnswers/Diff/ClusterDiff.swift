@@ -128,6 +128,13 @@ struct ClusterDiff {
                 "The servers' configuration is unknown\(reason), and the change may alter it: their image, command, "
                     + "variables or files differ. If it does not, write \"vouch configuration: REASON\" in the policy.")
         }
+        if let old = before.model.kubernetes?.resource?.release, let new = after.model.kubernetes?.resource?.release,
+            old.tag == nil, new.tag == nil, old != new
+        {
+            unknown.append(
+                "The resource's apiVersion changes, so the operator is assumed to go from \(old.simulatedTag) to "
+                    + "\(new.simulatedTag). Add the operator's Deployment to both sides.")
+        }
         for item in after.unreadItems(since: before) where gate.vouching.vouched[item.id] == nil {
             unknown.append(
                 "The change adds something that is not understood, at \(item.location): \(item.clause). "
