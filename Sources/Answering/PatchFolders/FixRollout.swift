@@ -62,6 +62,13 @@ package struct FixRollout {
         return parts.isEmpty ? nil : parts.joined(separator: " ")
     }
 
+    /// What the user must do before any pod restarts; nil if there is nothing.
+    package var scriptRepair: String? {
+        guard method != .none, let risk = loaded.model.restartRisk else { return nil }
+        return "First correct the start script or its variables at \(risk.location), and then make a new plan. "
+            + "Otherwise \(risk.clause)."
+    }
+
     /// Whether the rollout only recreates the StatefulSets, and leaves their pods running.
     package var keepsPods: Bool {
         volumes?.replacedWorkloads.isEmpty == true && RolloutMethod(fixes, of: loaded) == .none
@@ -166,6 +173,9 @@ package struct FixRollout {
         }
         let finalSteps: [RolloutStep] = changesObjects ? [.finishChange, .verify] : [.verify]
         var sections = ([keptSettingsSection] + commands.beforeFiles).map(withoutCrashLoopingServers)
+        if let scriptRepair {
+            sections.insert(.init("Make restarts possible", [.manual(text: scriptRepair, details: [])]), at: 0)
+        }
         sections += [
             .init("Apply the changed files", fileSteps),
             .init("Replace the outdated pods", replacementSteps),

@@ -41,6 +41,7 @@ package struct PlanReadme {
             ["\(fix.title).", benefits.dropFirst(index).first, fix.condition].compactMap(\.self).joined(separator: " ")
         }
         for case .awaitWorkers(let order) in plan.steps.reversed() { changes.insert("You: \(order.text).", at: 0) }
+        if let repair = rollout.steps.scriptRepair { changes.insert(repair, at: 0) }
         cost = rollout.steps.sentence(cost: plan.cost)
         paths = rollout.layout.changedPaths
         additions = rollout.layout.additions

@@ -48,16 +48,38 @@ package struct ScriptOutcome {
     }
 
     /// The `--cluster` command that ends the script if the server is in a cluster already: `add-node` or `create`.
-    /// Nil if the script first asks about the cluster, since it may then skip the command.
+    /// Nil if the script may skip it at a restart, or first removes the server from its cluster.
     package var joinThatFailsAtRestart: String? {
-        for command in commands where !command.isInBackground {
-            guard let call = command.clientCall else { continue }
-            let action: String? = call.clusterArguments.first
-            let isPing: Bool = action == nil && call.redisCommands.allSatisfy { $0.first?.lowercased() == "ping" }
-            if call.isReadOnly, !isPing { return nil }
-            if command.mustSucceed, !command.isSubstituted, action == "add-node" || action == "create" { return action }
+        var mayKnowOfRestart: Bool = false
+        for (index, command) in commands.enumerated() where !command.isInBackground {
+            if command.discardsMembership { return nil }
+            mayKnowOfRestart = mayKnowOfRestart || command.mayDetectRestart
+            guard let action = command.clientCall?.clusterArguments.first, ["add-node", "create"].contains(action)
+            else { continue }
+            let isPiped: Bool = commands.dropFirst(index + 1).first?.readsPipe == true
+            if command.mustSucceed, !isPiped, !(command.mayNotRun && mayKnowOfRestart) { return action }
         }
         return nil
+    }
+}
+
+extension ShellRun.Command {
+    private var namesNodesConf: Bool { words.contains { $0.contains("nodes.conf") } }
+
+    private func sends(_ start: [String]) -> Bool {
+        clientCall?.redisCommands.contains { $0.map { $0.lowercased() }.starts(with: start) } == true
+    }
+
+    fileprivate var discardsMembership: Bool { (name == "rm" && namesNodesConf) || sends(["cluster", "reset"]) }
+
+    /// It tests a file, or asks a server about its cluster.
+    fileprivate var mayDetectRestart: Bool {
+        if ["test", "[", "[["].contains(name), words.contains(where: ["-f", "-e", "-s", "-d"].contains) {
+            return true
+        }
+        if let action = clientCall?.clusterArguments.first { return ["check", "info"].contains(action) }
+        return namesNodesConf
+            || [["cluster", "info"], ["cluster", "nodes"], ["role"], ["info"]].contains(where: sends)
     }
 }
 

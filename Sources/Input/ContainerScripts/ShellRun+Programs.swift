@@ -310,7 +310,7 @@ extension ShellRun {
         }
         command.isConditional = context.isConditional
         command.mayNotRun = context.isConditional || process.mayHaveExited
-        command.mustSucceed = process.exitsOnError && !context.isTested && !context.followsTestForRestart
+        command.mustSucceed = process.exitsOnError && !context.isTested
         command.loops = context.loops
         command.isReplicaOnly = context.isReplicaOnly
         command.isInBackground = context.isInBackground

@@ -27,8 +27,8 @@ package struct ShellRun {
         var isConditional = false
         /// It is conditional, or an earlier command may have ended the script.
         package var mayNotRun = false
-        /// Its failure ends the script (`set -e`), and no test of nodes.conf guards it.
-        package var mustSucceed: Bool = false
+        /// Its failure ends the script (`set -e`), unless its output is piped.
+        var mustSucceed: Bool = false
         /// It runs only if the pod's server is not a master.
         package var isReplicaOnly = false
         /// The number of enclosing loops whose iteration count is unknown.
@@ -114,8 +114,6 @@ package struct ShellRun {
         var uncertain: (process: Bool, function: Bool, loop: Bool) = (false, false, false)
         /// Inside an unknown condition that may never hold, unlike the test for a restart.
         var mayBeUnused: Bool = false
-        /// Inside a condition that tells a restart from the first start.
-        var followsTestForRestart: Bool = false
         var loops = 0
         /// Inside a condition that is never true on a master.
         var isReplicaOnly = false
@@ -313,7 +311,6 @@ package struct ShellRun {
         hasUndecidedBranch = true
         context.isConditional = true
         context.mayBeUnused = context.mayBeUnused || !refusals.hasTestedForRestart
-        context.followsTestForRestart = context.followsTestForRestart || refusals.hasTestedForRestart
         context.uncertain = (process: true, function: true, loop: true)
         defer { context = saved }
         return body(&self)

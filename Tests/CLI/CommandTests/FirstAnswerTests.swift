@@ -74,7 +74,11 @@ struct FirstAnswerTests {
 
     @Test(arguments: [
         ("set -e; START; if [ $HOSTNAME != redis-0 ]; then JOIN; fi; wait", true),
+        ("set -e; START; ID=$(redis-cli cluster myid); JOIN --cluster-master-id $ID; wait", true),
         ("START; JOIN; wait", false),
+        ("set -e; START; JOIN | tee /tmp/log; wait", false),
+        ("set -e; START; redis-cli cluster reset; JOIN; wait", false),
+        ("set -e; if [ -f /data/nodes.conf ]; then exec redis-server /conf/redis.conf; fi; START; JOIN; wait", false),
         ("set -e; START; JOIN || true; wait", false),
         ("set -e; START; if [ ! -f /data/nodes.conf ]; then JOIN; fi; wait", false),
         ("set -e; START; if ! redis-cli cluster info | grep -q :ok; then JOIN; fi; wait", false),
@@ -86,16 +90,34 @@ struct FirstAnswerTests {
             .replacing("[redis-server, /conf/redis.conf]", with: "[sh, -c, '\(line)']")
         let text: String = try run("app --goal delete-master --runs 4", servers: servers).output
             .spacedWords.joined(separator: " ")
-        #expect(text.contains("claims: ") && text.contains("restarted pods crash") == crashes, "\(text)")
+        #expect(text.contains("claims: ") && text.contains("First correct the start script") == crashes, "\(text)")
+    }
+
+    @Test(arguments: [false, true])
+    func aPlanRestartsNoPodBeforeItsScriptIsCorrected(isVouched: Bool) throws {
+        let script: String = "if [ -f /data/nodes.conf ]; then [ -n \"$POD_IP\" ] || exit 1; fi"
+        let servers: String = Self.servers.replacing(
+            "[redis-server, /conf/redis.conf]", with: "[sh, -c, '\(script); exec redis-server /conf/redis.conf']")
+        let item: String = isVouched ? "script/variable" : "hook/preStop"
+        let overview: String = "\"$REHEARSE\" app --policy policy --goal delete-master --runs 4"
+        let prepare: String = "--version; echo 'vouch \(item): it is harmless' >policy"
+        let screen = try run("\(prepare); \(overview)", servers: servers)
+        #expect(screen.output.contains("First correct the start") == !isVouched, "\(screen)")
+        guard !isVouched else { return }
+        let plan = try run("\(prepare); \(overview) --patch fix >/dev/null; cat fix/README.md", servers: servers)
+        #expect(plan.output.contains("1. First correct the start"), "\(plan)")
+        #expect(plan.errors.contains("First correct the start"), "\(plan)")
     }
 
     @Test func aPlanNamesAClaimThatIsNotMounted() throws {
         let servers: String = Self.servers.replacing(/,? ?\{name: data, mountPath: \/data\}/, with: "")
         let text: String = try run("app --goal delete-master --runs 4", servers: servers).output
-        #expect(text.spacedWords.joined(separator: " ").contains("claim data keeps nothing"), "\(text)")
+        #expect(
+            text.spacedWords.joined(separator: " ").contains("claim template \"data\", so it stores nothing"), "\(text)"
+        )
     }
 
-    @Test(arguments: [("true", true), ("mkdir /tls", false), ("cp -r /conf /tls", false)])
+    @Test(arguments: [("true", true), ("mkdir /tls", false), ("cp -r /conf/. /", false), ("cp /a /tmp/tls", true)])
     func aStartScriptDoesNotHideAMissingCertificate(command: String, isMissing: Bool) throws {
         let servers: String = Self.servers
             .replacing("dir /data", with: "dir /data\n    tls-port 6380\n    tls-cert-file /tls/tls.crt")
@@ -184,6 +206,14 @@ struct FirstAnswerTests {
         ).replacing("v1beta2", with: version)
         let result = try run("app --runs 2 -o wide", servers: resource)
         #expect(result.output.contains(release), "\(result)")
+    }
+
+    @Test func aDiffSaysThatItAssumesAnotherOperator() throws {
+        let resource: String = OperatorManifests.redisCluster(["persistenceEnabled: true"])
+        let upgrade: String = "check app >/dev/null; mkdir new; cat app/*.yaml | sed s/v1beta1/v1beta2/ >new/app.yaml"
+        let result = try run(
+            "\(upgrade); \"$REHEARSE\" diff app new --runs 2", servers: resource.replacing("v1beta2", with: "v1beta1"))
+        #expect(result.output.spacedWords.joined(separator: " ").contains("from 0.19.1 to 0.26.0"), "\(result)")
     }
 
     @Test(arguments: [("v6.2.5", false), ("v7.0.15", true)])

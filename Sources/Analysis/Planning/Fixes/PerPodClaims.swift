@@ -55,22 +55,15 @@ struct PerPodClaims {
     }
 
     private var condition: String? {
-        var sentences: [String] = []
-        if model.evidence.unread.contains(where: { $0.id == UnreadItem.joinAtRestartID }) {
-            sentences.append(
-                "Before you add the claims, make the start script skip redis-cli --cluster if the server is in a "
-                    + "cluster already. Otherwise restarted pods crash.")
-        }
         let unmounted: [String] = needs.flatMap { need in
             let set: StatefulSet = deployment.roster.sets[need.set]
             let containers: [Container] = set.template.spec.containers + set.template.spec.initContainers
             let mounted = Set<String>(containers.flatMap(\.mounts).map(\.volume))
             return set.volumeClaimTemplates.map(\.name).filter { !mounted.contains($0) }
         }
-        if let name = unmounted.first {
-            sentences.append("The existing claim \(name) keeps nothing, because no container mounts it.")
+        return unmounted.first.map {
+            "No container mounts the existing claim template \"\($0)\", so it stores nothing."
         }
-        return sentences.isEmpty ? nil : sentences.joined(separator: " ")
     }
 
     // MARK: File changes

@@ -133,7 +133,9 @@ package struct PlanReport {
         summary.offers = plan.offers.map(offer)
         summary.safer = plan.safer.map(offer)
         guard !plan.steps.isEmpty else { return summary }
-        var cautions = plan.trades.map { "Trade-off: \(deficitText.clause($0))." }
+        let rollout = FixRollout(plan.fixes, of: reader.loaded)
+        var cautions: [String] = today.model.restartRisk == nil ? [] : [rollout.scriptRepair].compactMap(\.self)
+        cautions += plan.trades.map { "Trade-off: \(deficitText.clause($0))." }
         cautions += plan.fixes.filter { $0.layout != nil && $0.kind != .safeRoles }.compactMap(\.condition)
         cautions += plan.fixes.filter { $0.kind == .disruptionBudget }.compactMap(\.condition)
         if FailoverHook.isBehindProxy(in: state.model) {
@@ -160,8 +162,7 @@ package struct PlanReport {
         summary.year = yearAfter.map(YearSummary.init)
         summary.withoutNewWorkers = plan.withoutNewWorkers.map(sentenceWithoutNewWorkers)
         let restartDowntime = today.knownResults(of: .rollingRestart).worst?.downtime.p50.value
-        summary.rollout = FixRollout(plan.fixes, of: reader.loaded).sentence(
-            cost: rolloutCost, restartDowntime: restartDowntime)
+        summary.rollout = rollout.sentence(cost: rolloutCost, restartDowntime: restartDowntime)
         if let rolloutCost, rolloutCost.failure == nil {
             summary.rolloutSeconds = rolloutCost.seconds
             summary.rolloutDowntimeSeconds = rolloutCost.downtime

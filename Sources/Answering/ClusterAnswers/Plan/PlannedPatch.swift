@@ -121,7 +121,7 @@ package struct PlannedPatch {
         if !files.omissions.isEmpty, reader.loaded.model.kubernetes != nil {
             lines.append("The patch is incomplete without that, so its preview passes no gate.")
         }
-        lines += [omission, steps.sentence(cost: reader.cost(of: fixes))].compactMap(\.self)
+        lines += [omission, steps.scriptRepair, steps.sentence(cost: reader.cost(of: fixes))].compactMap(\.self)
         lines.append("To preview the result: \(previewInstruction(for: folder))")
         let apply = "rehearse apply \(Phrase.shellQuoted(folder))"
         if !steps.recovery.isEmpty { lines.append("To end the outage, without a restart: \(apply) --recover") }

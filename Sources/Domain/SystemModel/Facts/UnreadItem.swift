@@ -11,8 +11,11 @@ package struct UnreadItem: Sendable, Equatable {
         case upgrades
     }
 
-    /// The ID of a script that fails when it adds a server to the cluster again.
-    package static let joinAtRestartID: String = "script/join"
+    /// The IDs of start scripts that may work only at a server's first start.
+    package enum RestartRisk: String {
+        case unsetVariable = "script/variable"
+        case repeatedJoin = "script/join"
+    }
 
     /// Its name in a policy file: `hook/preStop`, `sidecar/agent`.
     package let id: String
@@ -31,6 +34,11 @@ package struct UnreadItem: Sendable, Equatable {
 }
 
 extension SystemModel {
+    /// A reason why a pod that runs today may not come back from a restart, unless the user vouches for it.
+    package var restartRisk: UnreadItem? {
+        evidence.unread.first { UnreadItem.RestartRisk(rawValue: $0.id) != nil && evidence.vouched[$0.id] == nil }
+    }
+
     /// A copy in which the user vouches for these items, and may accept lost keys.
     ///
     /// - Parameter reasons: by ID.

@@ -53,8 +53,8 @@ extension FoundFiles.ManifestFiles {
             else { continue }
             let folder: String = ShellArgument.quoted(PathText.folder(of: file))
             notes.warn(
-                at: object.node.location, "the kustomization in this folder does not list \(object.key.reference)",
-                "the answer assumes that it is deployed in another way",
+                at: object.node.location, "the kustomization in this folder does not list this file",
+                "the answer assumes that \(object.key.reference) is deployed in another way",
                 instead: "if it is not, run kubectl kustomize \(folder) | rehearse -")
         }
     }

@@ -26,7 +26,9 @@ struct ProbeAccount {
         guard pods.set.replicas > 0, !(pods.hasManagedUsers && node.mentions("-check.sh")) else { return }
         switch command.map(result(of:)) ?? resultOfNetworkProbe {
         case .works: break
-        case .unknown(let reason): doubt("may never pass: \(reason)", affecting: scope, settledBy: .readyPods)
+        case .unknown(let reason):
+            let basis: String = pods.showsAllSettings ? "" : ", judging by the part of the configuration that is known"
+            doubt("may never pass: \(reason)\(basis)", affecting: scope, settledBy: .readyPods)
         case .fails(let reason, let advice):
             let defect = defectOfFailingProbe
             notes.findings.append(

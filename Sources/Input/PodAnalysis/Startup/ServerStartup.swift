@@ -95,14 +95,14 @@ package struct ServerStartup {
         // The exit may depend on files of an earlier start, so Ready pods don't rule it out.
         if let name = outcome.neededVariable {
             notes.doubt(
-                "script/variable",
+                UnreadItem.RestartRisk.unsetVariable.rawValue,
                 "the container \(YAMLNode.shortened(container.name)) may never start again: its script exits if "
                     + "\(YAMLNode.shortened(name)) is not set, and the manifests don't set it",
                 of: pods.set.reference, at: rights.node.location, affecting: .restarts)
         }
         if let action = outcome.joinThatFailsAtRestart {
             notes.doubt(
-                UnreadItem.joinAtRestartID,
+                UnreadItem.RestartRisk.repeatedJoin.rawValue,
                 "the container \(YAMLNode.shortened(container.name)) may never start again: its script has set -e, and "
                     + "--cluster \(action) fails if the server is in a cluster already",
                 of: pods.set.reference, at: rights.node.location, affecting: .restarts)
@@ -170,8 +170,7 @@ package struct ServerStartup {
         }
     }
 
-    /// - Parameter programs: further programs that count as creating the directory if an argument names it.
-    private func mayLackDirectory(of path: String, _ server: ContainerRights, madeBy programs: [String] = []) -> Bool {
+    private func mayLackDirectory(of path: String, _ server: ContainerRights) -> Bool {
         let directory = PathText.joined(path, "..")
         guard pods.hasOfficialImage, pods.operatorKind == nil, pods.start.untracedCommand == nil,
             ShellText.isKnown(directory),
@@ -180,7 +179,7 @@ package struct ServerStartup {
         // An init container may mount the volume at another path.
         let name = directory.split(separator: "/").last ?? ""
         return !commands.contains { command in
-            (["mkdir", "install", "ln"] + programs).contains(command.name)
+            ["mkdir", "install", "ln"].contains(command.name)
                 && command.words.contains { $0.contains(name) || !ShellText.isKnown($0) }
         }
     }
@@ -188,14 +187,18 @@ package struct ServerStartup {
     /// Reports certificates and modules that neither the image nor a volume provides.
     private mutating func checkReadFiles(_ server: ContainerRights) {
         guard pods.hasOfficialImage, pods.operatorKind == nil else { return }
-        let directoriesInImage = ["/data", "/etc/ssl", "/usr/local/lib/redis"]
+        // Vault's webhook mounts /vault/secrets when the pod is created.
+        let providedDirectories = ["/data", "/etc/ssl", "/usr/local/lib/redis", "/vault/secrets"]
+        let mayAddDirectories: Bool = commands.contains { command in
+            ["mv", "tar", "unzip", "apt", "apt-get", "apk"].contains(command.name)
+                || (command.name == "cp" && command.words.contains { $0.hasPrefix("-") })
+        }
         let certificates = pods.access.tlsPort == nil ? [] : ["tls-cert-file", "tls-key-file", "tls-ca-cert-file"]
         for name in certificates + ["loadmodule"] {
             guard let line = pods.conf.settings[name], let path = line.arguments.first, path.hasPrefix("/"),
-                !directoriesInImage.contains(where: path.isPath),
+                !providedDirectories.contains(where: path.isPath),
                 RedisSetFinder.innermostMount(over: path, in: pods.container) == nil,
-                // A script may create the file, but only in a directory that exists.
-                !pods.start.hasShell || mayLackDirectory(of: path, server, madeBy: ["cp", "mv", "tar"])
+                !pods.start.hasShell || (mayLackDirectory(of: path, server) && !mayAddDirectories)
             else { continue }
             report(.unknown("no volume provides the path of \(name)"), id: "directive/\(name)", at: line.location)
         }
