@@ -37,12 +37,18 @@ package struct ChosenFix {
         fix.isNeeded = event.needsFix || best != nil
         fix.limit = event.limit.inMilliseconds
         fix.tried = trials.map { trial in
-            EventFix.Trial(
-                words: trial.changes.compactMap(\.word), recovers: trial.recovers, meetsLimit: trial.meetsLimit,
+            let kept: [String] = Self.keptSettings(of: trial.changes)
+            return EventFix.Trial(
+                words: trial.changes.compactMap(\.word), kept: kept.isEmpty ? nil : kept, recovers: trial.recovers,
+                meetsLimit: trial.meetsLimit,
                 downtime: trial.downtime.inMilliseconds, harms: trial.harms?.map(\.id),
                 hasFatalHarm: trial.hasFatalHarm, cost: trial.changes.cost)
         }
         return fix
+    }
+
+    private static func keptSettings(of changes: [FixChange]) -> [String] {
+        changes.filter { $0.word == nil }.compactMap(\.subject)
     }
 
     private var reasonForNone: String {
@@ -69,7 +75,7 @@ package struct ChosenFix {
             words: trial.changes.compactMap(\.word),
             text: "\(title(of: trial))\(purpose(ofLastPartOf: trial)). \(effect(of: trial))",
             command: lab.asked.command(lab.question.words(with: trial.changes)))
-        fix.kept = trial.changes.filter { $0.word == nil }.compactMap(\.subject)
+        fix.kept = Self.keptSettings(of: trial.changes)
         fix.downtime = trial.downtime.inMilliseconds
         fix.harms = (trial.harms ?? []).map(\.id)
         fix.buys = trial.changes.buys

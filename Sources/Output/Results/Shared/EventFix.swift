@@ -4,6 +4,8 @@ package struct EventFix: Codable, Sendable {
     package struct Trial: Codable, Sendable {
         /// The words of `what-if` that make the change.
         package var words: [String]
+        /// The settings of the question that it leaves as they are today; omitted if there are none.
+        @OmittedIfNil package var kept: [String]?
         /// Whether the cluster then recovers with its keys in every run.
         package var recovers: Bool
         /// Whether the downtime is then within `limit`.
@@ -18,10 +20,13 @@ package struct EventFix: Codable, Sendable {
         package var cost: Int
 
         package init(
-            words: [String], recovers: Bool, meetsLimit: Bool, downtime: Double?, harms: [String]?, hasFatalHarm: Bool,
+            words: [String], kept: [String]? = nil, recovers: Bool, meetsLimit: Bool, downtime: Double?,
+            harms: [String]?,
+            hasFatalHarm: Bool,
             cost: Int
         ) {
             self.words = words
+            self.kept = kept
             self.recovers = recovers
             self.meetsLimit = meetsLimit
             self.downtime = downtime

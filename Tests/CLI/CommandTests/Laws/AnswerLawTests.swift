@@ -89,6 +89,15 @@ struct AnswerLawTests {
         #expect(session.tally.breaches.isEmpty)
     }
 
+    /// More shards are tried both with and without today's appendonly, and the result must tell the two apart.
+    @Test func aTriedFixNamesTheSettingsThatItKeeps() throws {
+        var random = RandomStream(key: 9199)
+        let session = try LawSession(.drawn(from: &random), seed: 9199, tally: LawTally())
+        let event: [String] = ["freeze-master", "count=2", "for=1min"]
+        session.check(LawQuestion(changes: ["appendonly=no", "timeout=10s"], event: event))
+        #expect(session.tally.breaches.isEmpty)
+    }
+
     /// A longer grace period leaves this cluster's median downtime alone, but lets full servers come back.
     @Test func aGainThatTheMedianHidesIsShown() throws {
         var random = RandomStream(key: 9077)

@@ -52,8 +52,7 @@ extension EventFix {
     var isOffered: Bool { !words.isEmpty || kept?.isEmpty == false }
 
     var chosen: Trial? {
-        let alike: [Trial] = (tried ?? []).filter { Set($0.words) == Set(words) && $0.harms != nil }
-        return alike.first { $0.downtime == downtime } ?? alike.first
+        tried?.first { Set($0.words) == Set(words) && Set($0.kept ?? []) == Set(kept ?? []) && $0.harms != nil }
     }
 }
 
