@@ -15,12 +15,13 @@ enum WorkloadManifest {
                 set.firstNumber = ordinals.integer("start") ?? 0
                 ordinals.finish()
             }
-            set.selector = spec.selector("selector") ?? LabelSelector()
             set.serviceName = spec.text("serviceName") ?? ""
             set.podManagementPolicy = spec.value("podManagementPolicy", PodManagementPolicy.self) ?? .orderedReady
             if let strategy = spec.child("updateStrategy") { readUpdateStrategy(strategy, into: &set) }
             set.minReadySeconds = spec.integer("minReadySeconds") ?? 0
             if let template = spec.child("template") { set.template = PodManifest.template(template) }
+            // Only old API versions allow a StatefulSet without a selector, and they default it to the pods' labels.
+            set.selector = spec.selector("selector") ?? LabelSelector(matchLabels: set.template.labels)
             set.volumeClaimTemplates = spec.children("volumeClaimTemplates").map { template in
                 template.skip("apiVersion", "kind")
                 let claim = VolumeManifest.claim(template)
