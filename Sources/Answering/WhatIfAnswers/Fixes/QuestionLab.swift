@@ -152,6 +152,7 @@ package final class QuestionLab: FixLab {
         if let repaired = asked.repairedBaseline(for: [cluster.alternative]) {
             baselines[1] = try allEvents(of: repaired, asked.assessment(of: repaired))
         }
+        if let today = today(ifRestoredBy: cluster) { baselines = [today] }
         let comparisons: [DiffResult.Cluster] = baselines.compactMap(\.self).map {
             ClusterDiff(from: $0.diffSide, to: fixed.diffSide, gate: asked.gate).result
         }
@@ -169,9 +170,17 @@ package final class QuestionLab: FixLab {
 
     /// The trade-offs that get worse with a fix whose harms are known.
     func costs(of cluster: Cluster) throws(Interrupted) -> [DiffResult.Figure] {
-        guard var before = unfixedResults, let after = cluster.results else { return [] }
+        guard var before = today(ifRestoredBy: cluster) ?? unfixedResults, let after = cluster.results else {
+            return []
+        }
         before.onlyEvent = nil
         return try TradeOffs(today: before, alternatives: [after]).figures(with: after).filter { $0.verdict == .worse }
+    }
+
+    /// A fix that withdraws all of the user's changes is today's cluster, so it has no harm and no cost.
+    private func today(ifRestoredBy cluster: Cluster) -> WhatIfSide.Results? {
+        let fixed: AlternativeCluster = cluster.alternative
+        return fixed.fixes.isEmpty && fixed.settings.allSatisfy { $0.before == $0.after } ? change?.today : nil
     }
 
     private func allEvents(of loaded: LoadedModel, _ assessment: Assessment) throws(Interrupted) -> WhatIfSide.Results {

@@ -98,6 +98,21 @@ struct AnswerLawTests {
         #expect(session.tally.breaches.isEmpty)
     }
 
+    @Test func keepingTodaysClusterHarmsNothing() throws {
+        var random = RandomStream(key: 9205)
+        let session = try LawSession(.drawn(from: &random), seed: 9205, tally: LawTally())
+        let answer = try session.whatIf(["appendonly=no", "storage=nfs", "out-of-memory"])
+        let fix: EventFix = try #require(answer.result.clusters[0].alternative?.fix)
+        #expect(fix.words.isEmpty && fix.kept?.count == 2 && fix.harms == [] && fix.drawbacks == [])
+    }
+
+    /// The scheduler spreads pods by their StatefulSet's selector, so the Service of this fix changes no placement.
+    @Test func aNewServiceMovesNoPod() throws {
+        var random = RandomStream(key: 9245)
+        let session = try LawSession(.drawn(from: &random), seed: 9245, tally: LawTally())
+        #expect(try session.whatIf(["rejoin"]).result.clusters[0].worseEvents.isEmpty)
+    }
+
     /// A longer grace period leaves this cluster's median downtime alone, but lets full servers come back.
     @Test func aGainThatTheMedianHidesIsShown() throws {
         var random = RandomStream(key: 9077)
