@@ -62,7 +62,7 @@ package struct FixRollout {
         return parts.isEmpty ? nil : parts.joined(separator: " ")
     }
 
-    /// What the user must do before any pod restarts; nil if there is nothing.
+    /// A request to correct a start script that may fail at a restart. Nil without one, or if no pod restarts.
     package var scriptRepair: String? {
         guard method != .none, let risk = loaded.model.restartRisk else { return nil }
         return "First correct the start script or its variables at \(risk.location), and then make a new plan. "

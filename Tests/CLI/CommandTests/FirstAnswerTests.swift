@@ -128,6 +128,16 @@ struct FirstAnswerTests {
         #expect(text.contains("no volume provides the path of tls-cert-file") == isMissing, "\(result)")
     }
 
+    /// A webhook may mount this path, but the files don't show that.
+    @Test func aCertificateThatOnlyAWebhookCouldProvidePassesNoGate() throws {
+        let files: [String] = ["cert", "key", "ca-cert"].map { "tls-\($0)-file /vault/secrets/\($0).pem" }
+        let directives: String = (["dir /data", "tls-port 6380"] + files).joined(separator: "\n    ")
+        let servers: String = Self.servers.replacing("dir /data", with: directives)
+        let result = try run("app --no-advice --runs 2 --fail-on kill-master", servers: servers)
+        let text: String = result.output.spacedWords.joined(separator: " ")
+        #expect(result.status == 3 && text.contains("no volume provides the path of tls-cert-file"), "\(result)")
+    }
+
     @Test(arguments: [("Honor", false), ("Ignore", true)])
     func aSpreadThatHonorsTaintsLeavesOutACordonedWorker(policy: String, staysPending: Bool) throws {
         let spread: String =

@@ -187,8 +187,7 @@ package struct ServerStartup {
     /// Reports certificates and modules that neither the image nor a volume provides.
     private mutating func checkReadFiles(_ server: ContainerRights) {
         guard pods.hasOfficialImage, pods.operatorKind == nil else { return }
-        // Vault's webhook mounts /vault/secrets when the pod is created.
-        let providedDirectories = ["/data", "/etc/ssl", "/usr/local/lib/redis", "/vault/secrets"]
+        let directoriesInImage = ["/data", "/etc/ssl", "/usr/local/lib/redis"]
         let mayAddDirectories: Bool = commands.contains { command in
             ["mv", "tar", "unzip", "apt", "apt-get", "apk"].contains(command.name)
                 || (command.name == "cp" && command.words.contains { $0.hasPrefix("-") })
@@ -196,7 +195,7 @@ package struct ServerStartup {
         let certificates = pods.access.tlsPort == nil ? [] : ["tls-cert-file", "tls-key-file", "tls-ca-cert-file"]
         for name in certificates + ["loadmodule"] {
             guard let line = pods.conf.settings[name], let path = line.arguments.first, path.hasPrefix("/"),
-                !providedDirectories.contains(where: path.isPath),
+                !directoriesInImage.contains(where: path.isPath),
                 RedisSetFinder.innermostMount(over: path, in: pods.container) == nil,
                 !pods.start.hasShell || (mayLackDirectory(of: path, server) && !mayAddDirectories)
             else { continue }
