@@ -16,7 +16,10 @@ extension ClusterState {
     package func classes(of kind: FaultKind) -> [FaultClass] {
         let faults = faults(of: kind)
         if case .master(let masterFault, _) = faults.first { return classesOfMasters(masterFault) }
-        guard situations.isKnown || faults.contains(where: \.isDomainLoss) else { return classesOfUnplaced(faults) }
+        guard situations.isKnown else {
+            guard faults.contains(where: \.isDomainLoss) else { return classesOfUnplaced(faults) }
+            return grouped(faults, by: signature).map(classOfUnplacedDomains)
+        }
         guard SampleSize(model).isHuge else {
             return grouped(faults, by: signature).map { FaultClass(members: $0, simulated: $0.map(equivalent)) }
         }
@@ -119,29 +122,41 @@ extension ClusterState {
         return " \(hasFewWrites) \(hasLittleData) \(load.resyncFailure?.rawValue ?? "")"
     }
 
+    /// The fault with the highest score. Equal scores can differ by rounding errors, and the first of them still wins.
+    private func best(of faults: [Fault], by score: (Fault) -> Double) -> (fault: Fault, score: Double) {
+        let tolerance = 1e-9
+        let scored = faults.map { (fault: $0, score: score($0)) }
+        return scored.dropFirst().reduce(scored[0]) { $0.score + tolerance < $1.score ? $1 : $0 }
+    }
+
+    private func probabilityOfHittingMaster(_ fault: Fault) -> Double {
+        let hit = Set(fault.workers ?? [])
+        return situations.probability { situation in
+            situation.masters.contains { situation.workers[$0].map(hit.contains) == true }
+        }
+    }
+
+    /// The class of similar zones or racks in a cluster whose placement is unknown. Each run draws its own placement,
+    /// so all runs can lose the same one, as those of `run` do. It is the riskiest, or the likeliest to have a master.
+    private func classOfUnplacedDomains(_ faults: [Fault]) -> FaultClass {
+        let riskiest = best(of: faults) { 1 - survivalProbability(of: [$0]) }
+        let lost: Fault =
+            riskiest.score > 1e-9 ? riskiest.fault : best(of: faults, by: probabilityOfHittingMaster).fault
+        return FaultClass(members: faults, simulated: [equivalent(lost)])
+    }
+
     /// The single class of a cluster whose placement is unknown. Each run draws its own placement, so a fault on one
     /// worker represents the same fault on any worker.
     private func classesOfUnplaced(_ faults: [Fault]) -> [FaultClass] {
         guard let first = faults.first else { return [] }
         guard first.workers != nil else { return [FaultClass(members: faults, simulated: faults)] }
-        func best(by score: (Fault) -> Double) -> (fault: Fault, score: Double) {
-            // Equal probabilities can differ by rounding errors. The first of them should still win.
-            let tolerance = 1e-9
-            let scored = faults.map { (fault: $0, score: score($0)) }
-            return scored.max { $0.score + tolerance < $1.score } ?? (first, 0)
-        }
         guard first.kind.isLasting else {
             // A fault that ends, such as maintenance, is simulated on the worker that most likely has a master.
-            let likeliest = best { fault in
-                situations.probability { situation in
-                    situation.masters.contains { situation.workers[$0] == fault.workers?.first }
-                }
-            }
-            return [FaultClass(members: faults, simulated: [likeliest.fault])]
+            return [FaultClass(members: faults, simulated: [best(of: faults, by: probabilityOfHittingMaster).fault])]
         }
         // A fixed worker is often empty in a drawn placement. So unless losing it is fatal in at least half of the
         // placements, each run loses a worker that has a master in that run.
-        let riskiest = best { 1 - survivalProbability(of: [$0]) }
+        let riskiest = best(of: faults) { 1 - survivalProbability(of: [$0]) }
         let simulated = riskiest.score >= 0.5 ? equivalent(riskiest.fault) : .loseWorkerOfMaster
         return [FaultClass(members: faults, simulated: [simulated])]
     }

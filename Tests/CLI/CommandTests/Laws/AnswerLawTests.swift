@@ -71,6 +71,14 @@ struct AnswerLawTests {
         #expect(session.tally.breaches.isEmpty)
     }
 
+    /// Some runs lose keys with this cluster's unknown placement, so both commands must lose the same zone.
+    @Test func aZoneOfAnUnknownPlacementHasOneJudge() throws {
+        var random = RandomStream(key: 9221)
+        let session = try LawSession(.drawn(from: &random), seed: 9221, tally: LawTally())
+        session.check(LawQuestion(event: ["lose-zone"]))
+        #expect(session.tally.breaches.isEmpty)
+    }
+
     /// With local volumes, `what-if` also raises this cluster's PodDisruptionBudget, which decides the cause.
     @Test func aCauseIsThatOfTheWholeChange() throws {
         var random = RandomStream(key: 9041)
