@@ -69,12 +69,16 @@ struct QuestionWordTests {
         #expect(question.hints == ["You meant workers, not wokers.", "You meant lose-worker, not lose-wroker."])
     }
 
-    @Test func aMisspeltParameterGetsASuggestion() throws {
+    @Test(arguments: [
+        ("kill-master then kill-master aftr=20s", "after=20s"), ("kill-master cont=2", "count=2"),
+        ("then", "kill-master"), ("workers=3 then", "kill-master"),
+    ])
+    func aWrongLastWordGetsASuggestion(question: String, suggestion: String) throws {
         let today = try ClusterInput([Self.reference]).read()
         let error = #expect(throws: QuestionError.self) {
-            try WhatIfQuestion.parse(["kill-master", "then", "kill-master", "aftr=20s"], about: today)
+            try WhatIfQuestion.parse(question.split(separator: " ").map(String.init), about: today)
         }
-        #expect(error?.correctedWords.last == "after=20s")
+        #expect(error?.correctedWords.last == suggestion)
     }
 
     @Test func releasedKeysOfSetKeepTheirMeaning() throws {

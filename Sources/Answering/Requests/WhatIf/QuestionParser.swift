@@ -143,7 +143,7 @@ private struct QuestionParser {
         let known = WhatIfQuestion.bareWords + today.scenarioNames
         if word.lowercased() == "then" {
             // After a change, as in `workers=3 then drain`, there is nothing to chain.
-            if !question.chains.isEmpty { pendingThen = position }
+            if !question.chains.isEmpty || position == question.words.count - 1 { pendingThen = position }
         } else if ["plan", "fixes", "all-fixes"].contains(word) {
             question.takesPlan = true
         } else if let step = Proposal.Kind(meantBy: word) {
@@ -343,12 +343,11 @@ private struct QuestionParser {
                 at: position, "give the shards, or the replicas per master", use: ["shards=\(shards)"])
         }
         let words = Word.all.map(\.name) + ShortKey.all.map(\.name)
-        let nearest = Suggestion.nearest(to: name, among: SettingName.known)
-        if nearest == nil, let event = latestEvent,
-            let parameter = Suggestion.nearest(to: name, among: Self.parameterNames.keys.sorted())
-        {
+        let parameters: [String] = latestEvent == nil ? [] : Self.parameterNames.keys.sorted()
+        let nearest = Suggestion.nearest(to: name, among: SettingName.known + parameters)
+        if let event = latestEvent, let nearest, parameters.contains(nearest) {
             return question.error(
-                at: position, "that is no setting, and no parameter of \(event.name)", use: ["\(parameter)=\(value)"])
+                at: position, "that is no setting, and no parameter of \(event.name)", use: ["\(nearest)=\(value)"])
         }
         let meant = nearest.flatMap { SettingName.meanings(of: $0, value: value).first }
         return question.error(
