@@ -103,10 +103,10 @@ struct FirstAnswerTests {
         let prepare: String = "--version; echo 'vouch \(item): it is harmless' >policy"
         let screen = try run("\(prepare); \(overview)", servers: servers)
         #expect(screen.output.contains("First correct the start") == !isVouched, "\(screen)")
-        guard !isVouched else { return }
         let plan = try run("\(prepare); \(overview) --patch fix >/dev/null; cat fix/README.md", servers: servers)
-        #expect(plan.output.contains("1. First correct the start"), "\(plan)")
-        #expect(plan.errors.contains("First correct the start"), "\(plan)")
+        #expect(plan.errors.contains("To apply it"), "\(plan)")
+        #expect(plan.output.contains("1. First correct the start") == !isVouched, "\(plan)")
+        #expect(plan.errors.contains("First correct the start") == !isVouched, "\(plan)")
     }
 
     @Test func aPlanNamesAClaimThatIsNotMounted() throws {

@@ -86,7 +86,7 @@ struct SmallestChange {
         var planRequest = PlanRequest(goal: request.steps)
         planRequest.replaceGoal(by: gate.gate)
         let today = Assessment(ClusterState(gate.gate.declared(for: model)), gate.effort(for: model, seed: gate.seed))
-        let reader = input.patchReader(of: loaded)
+        let reader = input.patchReader(of: loaded, vouched: gate.gate.vouched)
         let plan = try Planner(today, goal: planRequest.goal, reader: reader).plan()
         return plan.steps.isEmpty ? nil : PlanReport(plan: plan, today: today, reader: reader)
     }

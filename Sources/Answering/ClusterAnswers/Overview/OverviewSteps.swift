@@ -140,7 +140,7 @@ extension OverviewSurvey {
             }
         case .plan:
             let reader = options.input.replacing(overrides: overrides).patchReader(
-                of: withEvents.loaded, counts: counts, clients: clients)
+                of: withEvents.loaded, vouched: gate.vouched, counts: counts, clients: clients)
             let planner = Planner(today, goal: request.goal, year: outlook, reader: reader)
             let (plan, restartWaits) = try planner.plan(isBrief: isBrief) { fixes, after -> [ClientWait]?? in
                 guard !fixes.isEmpty else { return .some(nil) }

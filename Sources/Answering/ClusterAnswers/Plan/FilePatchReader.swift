@@ -186,10 +186,12 @@ extension ClusterInput {
         }
     }
 
-    package func patchReader(of loaded: LoadedModel, counts: EventCounts? = nil, clients: [String] = [])
-        -> FilePatchReader
-    {
-        FilePatchReader(loaded, rereader(), namedClients: clients) {
+    /// - Parameter vouched: the reasons for the items that the user vouches for, by ID.
+    package func patchReader(
+        of loaded: LoadedModel, vouched: [String: String] = [:], counts: EventCounts? = nil, clients: [String] = []
+    ) -> FilePatchReader {
+        let today: LoadedModel = loaded.replacingModel(by: loaded.model.vouching(for: vouched))
+        return FilePatchReader(today, rereader(), namedClients: clients) {
             $0.withLayout(forScenario: nil).model(withRates: counts)
         }
     }

@@ -134,7 +134,7 @@ package struct PlanReport {
         summary.safer = plan.safer.map(offer)
         guard !plan.steps.isEmpty else { return summary }
         let rollout = FixRollout(plan.fixes, of: reader.loaded)
-        var cautions: [String] = today.model.restartRisk == nil ? [] : [rollout.scriptRepair].compactMap(\.self)
+        var cautions: [String] = [rollout.scriptRepair].compactMap(\.self)
         cautions += plan.trades.map { "Trade-off: \(deficitText.clause($0))." }
         cautions += plan.fixes.filter { $0.layout != nil && $0.kind != .safeRoles }.compactMap(\.condition)
         cautions += plan.fixes.filter { $0.kind == .disruptionBudget }.compactMap(\.condition)

@@ -195,7 +195,7 @@ struct AlternativeCluster {
         _ options: StudyOptions
     ) throws {
         guard question.hasSteps, description.obstacle == nil else { return }
-        let reader = input.patchReader(of: loaded)
+        let reader = input.patchReader(of: loaded, vouched: gate.vouched)
         let state = ClusterState(gate.declared(for: loaded.model))
         var goal = PlanGoal()
         goal.forced = question.steps
