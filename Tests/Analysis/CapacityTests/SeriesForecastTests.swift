@@ -93,6 +93,34 @@ struct SeriesForecastTests {
         }
     }
 
+    @Test(arguments: [3, 5, 9])
+    func twoPurgesShowTheGrowthThatRemains(first: Int) throws {
+        func level(_ day: Double) -> Double { 1000 + 6 * Double((Int(day) + 48 - first) % 48) }
+        let flat: DailySeries = try series(days: 60, noise: 0.002, level)
+        #expect(SeriesForecast(flat).highestPeak(afterDays: 365) < 1.1 * flat.highest.peak)
+        let leaking = SeriesForecast(try series(days: 60, noise: 0.002) { level($0) + 2 * $0 })
+        #expect(leaking.highestPeak(afterDays: 365) > leaking.peak + 600)
+    }
+
+    @Test func aMigrationLeavesNoTrend() throws {
+        for seed: UInt64 in 1...8 {
+            let moved = try series(noise: 0.02, seed: seed) { 1000 + 40 * min(10, max(0, $0 - 40)) }
+            #expect(SeriesForecast(moved).highestPeak(afterDays: 365) < 1.15 * moved.highest.peak, "\(seed)")
+        }
+    }
+
+    @Test func aRecoveryFromTheQuietSeasonIsNoGrowthButALaunchMayBe() throws {
+        func level(_ day: Double) -> Double { 1000 + 150 * cos(2 * .pi * day / 365) }
+        #expect(SeriesForecast(try series(days: 397, level)).highestPeak(afterDays: 365) < 1350)
+        let launch = SeriesForecast(try series(days: 397) { level($0) + 2 * max(0, $0 - 330) })
+        #expect(launch.highestPeak(afterDays: 365) > 1700)
+    }
+
+    @Test func aPauseOfTwoMonthsDoesNotEndTheGrowth() throws {
+        let forecast = SeriesForecast(try series(days: 240) { 1000 + 3 * min($0, 180) })
+        #expect(forecast.highestPeak(afterDays: 365) > 1.4 * forecast.peak)
+    }
+
     @Test(arguments: [3, 5])
     func aFewBusyDaysNearTheStartAreAPeakAndNoStep(length: Int) throws {
         for first in 0..<12 {

@@ -66,9 +66,23 @@ package struct DailySeries: Sendable {
     }
 
     /// The change of each peak since the same day of the week before.
-    var weeklyChanges: [(day: Int, change: Double)] {
+    var weeklyChanges: [(day: Int, change: Double)] { changes(over: 7) }
+
+    func changes(over days: Int) -> [(day: Int, change: Double)] {
         let peaks = Dictionary(points.map { ($0.day, $0.peak) }) { first, _ in first }
-        return points.compactMap { point in peaks[point.day - 7].map { (point.day, point.peak - $0) } }
+        return points.compactMap { point in peaks[point.day - days].map { (point.day, point.peak - $0) } }
+    }
+
+    /// Each day of the week scaled to the busiest one. Unchanged if some day of the week is almost idle.
+    var withoutWeeklyCycle: DailySeries {
+        var fractions: [[Double]] = Array(repeating: [], count: 7)
+        for index in points.indices.dropFirst(3).dropLast(3) {
+            let week: Double = points[index - 3...index + 3].reduce(0) { $0 + $1.peak }
+            if week > 0 { fractions[(points[index].day - firstDay) % 7].append(points[index].peak / week) }
+        }
+        let usual: [Double] = fractions.map { $0.median ?? 0 }
+        guard let most = usual.max(), usual.allSatisfy({ $0 > 0.2 * most }) else { return self }
+        return mapPeaks { $0.peak * most / usual[($0.day - firstDay) % 7] }
     }
 
     /// The daily increases that a line through a short series can miss: three records in a row at its end, and an even

@@ -18,6 +18,14 @@ package struct GrowthReading: Sendable {
         case noPurge(CivilDate)
         /// The peak of these days comes back.
         case peak(ClosedRange<CivilDate>)
+
+        /// Whether it is another trend through the same days.
+        package var isTrend: Bool {
+            switch self {
+            case .pace, .compound: true
+            case .hiddenByNoise, .highEnd, .highestDays, .moreSteps, .noPurge, .peak: false
+            }
+        }
     }
 
     package let basis: Basis

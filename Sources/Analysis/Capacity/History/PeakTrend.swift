@@ -51,6 +51,17 @@ struct PeakTrend {
         let ofNoise: Double = noise * (quantile == 1 ? 1 : min(1, 1.25 / max(1, near).squareRoot()))
         let deviation: Double = max(scatter * (count / max(0.3, count - 2)).squareRoot(), ofNoise)
         error = deviation / Double(width) * (12 / (count * (count * count - 1))).squareRoot()
+        // Without cycles or spikes, all days together measure the slope better than a few months' levels do.
+        guard quantile < 1, !isCompound, let line = DailyLine(series.withoutWeeklyCycle), line.fits,
+            line.error < error, abs(line.slope - rise) < 2 * error
+        else { return }
+        tilt(to: line.slope, error: line.error)
+    }
+
+    /// Turns a straight line about its middle, to a slope that was measured in a better way.
+    mutating func tilt(to slope: Double, error: Double) {
+        end += (slope - rise) * Double(days.count) / 2
+        (rise, self.error) = (slope, error)
     }
 
     /// Overlapping periods, the oldest first, with their days counted from the end of the series.

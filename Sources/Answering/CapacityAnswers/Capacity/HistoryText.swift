@@ -110,6 +110,8 @@ struct HistoryText {
         mainForecasts.flatMap { metric, own -> [String] in
             let pace: String? = own.paceDays.map {
                 "The trend of the \(metric.noun) has changed, so the growth is that of the last \($0) days."
+                    + (own.readings.contains(where: \.basis.isTrend)
+                        ? "" : " The earlier pace is assumed not to return.")
             }
             return own.steps.filter { abs($0.factor - 1) > 0.04 }.suffix(3).map { step in
                 let isInPeak = step.factor < 1 && step.date.days > own.series.recent.firstDay

@@ -4,13 +4,13 @@ import Randomness
 /// A kind of made-up history with a known future. Day 0 is the last recorded one, and the level is then about 1.
 enum HistoryFamily: String, CaseIterable {
     case trend, weeklyCycle, monthlyPeak, quarterlyPeak, risingPeak, purge, rarePurge, cleanup, dip, step, migration
-    case tenants, yearlySale, seasons, compound, launch, plateau, spikes, wandering, mixture
+    case tenants, yearlySale, seasons, compound, launch, plateau, spikes, wandering, mixture, pause
 
     /// The peaks of the recorded days and of those that follow. Odd seeds add a steady growth.
     func peaks(seed: Int, recorded: Int, future: Int) -> [Double] {
         let number: Int = Self.allCases.firstIndex(of: self) ?? 0
         var random = RandomStream(seed: UInt64(100 * seed + number), runNumber: 0, purpose: .workload, entity: 0)
-        let hasOwnGrowth: Bool = [.compound, .launch, .plateau, .tenants, .risingPeak].contains(self)
+        let hasOwnGrowth: Bool = [.compound, .launch, .plateau, .tenants, .risingPeak, .pause].contains(self)
         let steepest: Double = min(0.003, 0.7 / Double(recorded))
         let slope: Double = seed.isMultiple(of: 2) || hasOwnGrowth ? 0 : random.between(0.0005, steepest)
         let noise: Double = 0.003 * pow(12, random.uniform())
@@ -61,6 +61,10 @@ enum HistoryFamily: String, CaseIterable {
                 group[Int(random.uniform() * Double(group.count))].shape(recorded: recorded, &random)
             }
             return { day, level in parts.reduce(level) { $1(day, $0) } }
+        case .pause:
+            // It has the pace of `plateau`, so that the pace can't tell them apart.
+            let (stop, restart) = (-random.between(14, 84), random.between(0, 84))
+            return { $1 + size / recorded * (min(0, $0 - stop) + max(0, $0 - restart)) }
         }
     }
 }
