@@ -57,7 +57,8 @@ struct OperatorReleaseTests {
     }
 
     @Test func onlyClusterVersion7IsRepaired() throws {
-        let model = try redis("v0.26.0", ["clusterVersion: v8"], kubernetes: "image: 'redis:8.2'").read().model
+        let model = try redis("v0.26.0", ["clusterVersion: v8"], kubernetes: "image: 'opstree/redis:v8.2.1'").read()
+            .model
         #expect(try model.worst(.restartAll).verdict.harm != nil)
     }
 

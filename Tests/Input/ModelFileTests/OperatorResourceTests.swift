@@ -119,6 +119,42 @@ struct OperatorResourceTests {
         #expect(reading.loaded.otherDirectives.last { $0.name == "maxmemory" }?.arguments == ["536870912"])
     }
 
+    @Test(arguments: [
+        ("0.19.1", "redis:7.4", true, false), ("0.19.1", "example.com/cache:7.4", false, true),
+        ("0.20.0", "redis:7.4", false, true), ("0.19.1", "quay.io/opstree/redis:v7.0.15", false, false),
+    ])
+    func anotherImageNeedsTheAgent(version: String, image: String, fails: Bool, isUndecided: Bool) throws {
+        let pod: String = Resource.operatorPod(image: "quay.io/opstree/redis-operator:v\(version)", on: "w1")
+        let resource: String = Resource.redisCluster(Resource.storage, kubernetes: "image: '\(image)'")
+        let model: SystemModel = try read(resource, objects: [pod]).loaded.model
+        #expect((model.defect == .noCreation) == fails)
+        #expect(model.evidence.unread.contains { $0.id == "operator/image" } == isUndecided)
+    }
+
+    @Test(arguments: [("cache", false), ("stock", true)])
+    func aDefectBelongsToItsOwnResource(name: String, fails: Bool) throws {
+        let pod: String = Resource.operatorPod(image: "redis-operator:v0.19.1", on: "w1")
+        let stock: String = Resource.redisCluster(kubernetes: "image: 'redis:7.4'").replacing("cache", with: "stock")
+        let files = try Resource.model(
+            Resource.redisCluster(), objects: [pod, stock],
+            environment: "redis: {statefulSet: [\(name)-leader, \(name)-follower]}")
+        #expect((try files.read().model.defect != nil) == fails)
+    }
+
+    @Test func theOperatorsManifestMayTurnOnTheAgent() throws {
+        let pod: String = Resource.operatorPod(image: "redis-operator:v0.26.0", on: "w1").replacing(
+            "name: manager,",
+            with: "name: manager, env: [{name: FEATURE_GATES, value: GenerateConfigInInitContainer=true}],")
+        let resource: String = Resource.redisCluster(Resource.storage, kubernetes: "image: 'redis:7.4'")
+        #expect(try read(resource, objects: [pod]).loaded.model.evidence.unread.isEmpty)
+    }
+
+    @Test func theFirstReleaseWithAClaimForNodesConfRequiresIt() throws {
+        let pod: String = Resource.operatorPod(image: "quay.io/opstree/redis-operator:v0.15.0", on: "w1")
+        let fields: [String] = ["persistenceEnabled: true", "storage: {volumeClaimTemplate: \(Resource.claim)}"]
+        #expect(try error(Resource.redisCluster(fields), objects: [pod]).contains("nodeConfVolumeClaimTemplate"))
+    }
+
     @Test func leadersWithoutFollowersAreAllMasters() throws {
         let shape = try read(Resource.redisCluster(["redisLeader: {replicas: 6}", "redisFollower: {replicas: 0}"]))
             .loaded.model.shape

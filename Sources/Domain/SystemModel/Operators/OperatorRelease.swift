@@ -61,7 +61,9 @@ package struct OperatorRelease: Sendable, Equatable {
         case dynamicConfig
         /// It may not set `dynamicConfig` again after a pod restarts.
         case losesDynamicConfig
-        /// Its agent, which generates redis.conf, defaults to a node timeout of 15 s.
+        /// With the feature gate GenerateConfigInInitContainer, its agent generates redis.conf for any image.
+        case agent
+        /// The agent defaults to a node timeout of 15 s.
         case longAgentTimeout
         /// The agent reads `additionalRedisConfig`.
         case agentReadsConfig
@@ -69,6 +71,8 @@ package struct OperatorRelease: Sendable, Equatable {
         case optionalAuthority
         /// Its pods have the label `cluster`.
         case clusterLabel
+        /// Its pods always have a claim for nodes.conf.
+        case requiresNodeConfVolume
         /// The resource has the field of this name.
         case nodeConfVolume, minReadySeconds, podManagementPolicy
         /// The annotation skip-reconcile pauses it with any value, not only "true".
@@ -124,10 +128,12 @@ extension OperatorRelease.Feature {
         case .roleSpread: (.redisOperator, [0, 19, 1], nil)  // 0.19.0 ignores the followers' constraints
         case .dynamicConfig: (.redisOperator, [0, 19, 1], nil)
         case .losesDynamicConfig: (.redisOperator, [0, 23], [0, 26])  // Reconcile stays Ready while a pod restarts
+        case .agent: (.redisOperator, [0, 20], nil)  // pkg/features
         case .longAgentTimeout: (.redisOperator, [0, 26], nil)  // GenerateConfig
         case .agentReadsConfig: (.redisOperator, [0, 22, 2], nil)  // generateInitContainerDef
         case .optionalAuthority: (.redisOperator, [0, 26], nil)  // GenerateTLSEnvironmentVariables
         case .clusterLabel: (.redisOperator, [0, 21], nil)  // CreateRedisClusterSetup
+        case .requiresNodeConfVolume: (.redisOperator, [0, 15], [0, 15, 1])  // generateStatefulSetsDef
         case .nodeConfVolume: (.redisOperator, [0, 15, 1], nil)
         case .minReadySeconds: (.redisOperator, [0, 18, 1], nil)
         case .podManagementPolicy: (.redisOperator, [0, 26], nil)

@@ -31,6 +31,7 @@ package final class ManifestNotes {
         }
         all.warnings += others.warnings.filter { !all.warnings.contains($0) }
         all.unread += others.unread
+        all.findings += others.findings.filter { !all.findings.contains($0) }
     }
     func add(_ finding: Finding) { all.findings.append(finding) }
 

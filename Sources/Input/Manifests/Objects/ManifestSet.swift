@@ -23,6 +23,17 @@ package struct ManifestSet {
 
     package var remarks: Notes { notes.all }
 
+    /// The remarks without the findings and doubts about the resources of other clusters than that of these sets.
+    package func remarks(about sets: [StatefulSet]) -> Notes {
+        let workloads: [YAMLNode] = sets.compactMap { source("StatefulSet", $0.namespace, $0.name)?.node }
+        let own: [OperatorResource] = operatorResources.filter { workloads.contains(where: $0.owns) }
+        let others = Set(operatorResources.map(\.reference)).subtracting(own.map(\.reference))
+        var relevant: Notes = remarks
+        relevant.findings.removeAll { others.contains($0.object) }
+        relevant.unread.removeAll { others.contains($0.object) }
+        return relevant
+    }
+
     package func source(_ kind: String, _ namespace: String, _ name: String) -> Source? {
         sources.first { $0.kind == kind && $0.namespace == namespace && $0.name == name }
     }

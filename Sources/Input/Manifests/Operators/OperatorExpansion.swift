@@ -145,9 +145,11 @@ package struct OperatorExpansion {
 
     private mutating func addStartupConfiguration(of resource: OperatorResource, running: [YAMLNode]) {
         let maps = documents.filter { $0["kind"]?.text == "ConfigMap" && resource.sharesNamespace(with: $0) }
+        let isGateStated: Bool = documents.contains { $0["spec"]?.mentions("\(RedisClusterStart.gate)=true") == true }
         for index in documents.indices where Self.isWorkload(documents[index]) && resource.owns(documents[index]) {
-            guard let start = RedisClusterStart(resource, set: documents[index], running: running.first, maps: maps)
+            guard var start = RedisClusterStart(resource, set: documents[index], running: running.first, maps: maps)
             else { continue }
+            start.isGateStated = isGateStated
             documents[index] = start.statefulSet
             documents.append(start.configMap)
             notes.add(start.notes)

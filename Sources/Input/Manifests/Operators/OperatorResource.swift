@@ -156,7 +156,7 @@ extension ManifestFields {
     func require(_ key: String, example: String) {
         guard !has(key) else { return }
         notes.log.error(
-            at: node.location, "\(path) has no \(key)", "the operator's schema requires it",
+            at: node.location, "\(path) has no \(key)", "the operator requires it",
             instead: "add \(key): \(example)")
     }
 

@@ -81,7 +81,7 @@ struct RedisClusterPod {
                 "it has no effect without persistenceEnabled, so the data is not on a volume",
                 instead: "add persistenceEnabled: true under spec")
         }
-        if storage.boolean("nodeConfVolume") {
+        if storage.boolean("nodeConfVolume") || release.has(.requiresNodeConfVolume) {
             nodeConfClaim = Self.claim("nodeConfVolumeClaimTemplate", of: storage)
             mounts.append(.mount("node-conf", at: "/node-conf"))
         }

@@ -16,11 +16,14 @@ struct RedisClusterStart {
     private let usesAgent: Bool
     /// The feature gate is inferred from the image, since no running StatefulSet shows it.
     private let isGateAssumed: Bool
+    /// The operator's own manifest turns the feature gate on.
+    var isGateStated: Bool = false
     /// The reference to the ConfigMap of additionalRedisConfig.
     private let externalConfigMapName: YAMLNode?
     /// Whether that ConfigMap is in the input, but lacks the key that the servers read.
     private let lacksExternalFile: Bool
 
+    static let gate: String = "GenerateConfigInInitContainer"
     private static let podSpec: [String] = ["spec", "template", "spec"]
     private static let folder: String = "/etc/redis/generated"
     private static let externalKey: String = "redis-additional.conf"
@@ -39,7 +42,7 @@ struct RedisClusterStart {
         self.set = set
         self.server = server
         isGateAssumed = running == nil
-        usesAgent = running.map(Self.hasAgent) ?? Self.lacksScript(server)
+        usesAgent = running.map(Self.hasAgent) ?? (Self.lacksScript(server) && resource.release.has(.agent))
         let name = pod?["volumes"]?.elements?.first { $0["name"]?.text == "external-config" }?["configMap"]?["name"]
         externalConfigMapName = name
         let map = maps.first { $0["metadata"]?["name"]?.text == name?.text }
@@ -174,6 +177,30 @@ struct RedisClusterStart {
         return lines
     }
 
+    /// Whether anything writes redis.conf. Without that file, the servers don't run in cluster mode.
+    private var notesOnImage: Notes {
+        var notes = Notes()
+        let gate = "the operator's feature gate \(Self.gate)"
+        guard Self.lacksScript(server) else {
+            notes.assume(resource.reference, "\(gate) is off, and the image's entrypoint.sh writes redis.conf")
+            return notes
+        }
+        if !usesAgent, ImageName(server["image"]?.text ?? "").isOfficial {
+            notes.findings.append(
+                Finding(
+                    .failedCreation, .problem, resource.reference,
+                    "its servers don't run in cluster mode: before 0.20, the operator needs the entrypoint.sh of "
+                        + "its own image", advice: "use the image quay.io/opstree/redis", causing: .noCreation))
+            return notes
+        }
+        if usesAgent, isGateStated { return notes }
+        let need: String = usesAgent ? "\(gate), which is off by default" : "its entrypoint.sh in the image"
+        notes.doubt(
+            "operator/image", "the image is not OT-Container-Kit's, so cluster mode needs \(need)",
+            of: resource.reference, at: resource.node.location, settledBy: .replicasInSync)
+        return notes
+    }
+
     var notes: Notes {
         var notes = Notes()
         // The operator sets these after the start, so they override the password that the servers start with.
@@ -198,14 +225,7 @@ struct RedisClusterStart {
                 "the init container of \(resource.operatorVersion) may ignore additionalRedisConfig",
                 of: resource.reference, at: externalConfigMapName.location)
         }
-        if isGateAssumed {
-            let gate = "the operator's feature gate GenerateConfigInInitContainer"
-            notes.assume(
-                resource.reference,
-                usesAgent
-                    ? "\(gate) is on, since the image is not OT-Container-Kit's"
-                    : "\(gate) is off, and the image's entrypoint.sh writes redis.conf")
-        }
+        if isGateAssumed { notes += notesOnImage }
         if let externalConfigMapName, lacksExternalFile {
             notes.warn(
                 at: externalConfigMapName.location,

@@ -15,7 +15,7 @@ extension AccountedPods {
     /// - Parameter setsInRollout: the indices of the sets that still have pods of an older revision.
     func draft(setsInRollout: Set<Int>) -> ModelDraft {
         let model: SystemModel = model()
-        var allNotes: Notes = manifests.remarks
+        var allNotes: Notes = manifests.remarks(about: deployment.roster.sets)
         if directory.environment == nil {
             allNotes.assume(
                 "environment.yaml", "there is none; rehearse check \(directory.path) --starter prints a starter file")

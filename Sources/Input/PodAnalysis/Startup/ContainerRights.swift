@@ -40,7 +40,8 @@ struct ContainerRights {
         if hasLeftRoot { return false }
         if let user = setting("runAsUser") { return user == "0" }
         if isOnOpenShift || Self.nonRootImages.contains(where: container.image.contains) { return false }
-        let startsAsRoot = container.hasOfficialImage || Self.rootImages.contains(where: container.hasLibraryImage)
+        let startsAsRoot =
+            container.hasOfficialImage || Self.rootImages.contains(where: ImageName(container.image).isLibraryImage)
         return startsAsRoot ? true : nil
     }
 
@@ -138,19 +139,7 @@ struct ContainerRights {
 }
 
 extension Container {
-    /// The image is known to have no configuration, certificates or scripts of the user's.
-    package var hasOfficialImage: Bool { hasLibraryImage("redis") || repository.hasSuffix("valkey/valkey") }
-
-    fileprivate func hasLibraryImage(_ name: String) -> Bool {
-        [name, "docker.io/\(name)"].contains(repository) || repository.hasSuffix("library/\(name)")
-    }
-
-    /// The image's name without digest and tag. A colon before a slash belongs to the registry's port.
-    private var repository: String {
-        let name = image.prefix { $0 != "@" }
-        guard let colon = name.lastIndex(of: ":"), !name[colon...].contains("/") else { return String(name) }
-        return String(name[..<colon])
-    }
+    package var hasOfficialImage: Bool { ImageName(image).isOfficial }
 }
 
 extension String {
