@@ -18,6 +18,14 @@ struct KustomizedNamespaceTests {
         #expect(try files.errors().contains { $0.contains("a second namespace") })
     }
 
+    @Test func serversBesideAnUnrenderedKustomizationGetAWarning() throws {
+        let files = try Ledger().write(isRunning: false)
+        try files.write("kind: ConfigMap\nmetadata: {name: other}\n", to: "kubernetes/other.yaml")
+        try files.write("namePrefix: a-\nresources: [other.yaml]\n", to: "kubernetes/kustomization.yaml")
+        let unlisted = try files.read().warnings.filter { $0.what.contains("does not list") }
+        #expect(unlisted.map(\.location.file) == ["\(files.path)/kubernetes/all.yaml"])
+    }
+
     @Test(arguments: [("all.yaml", true), ("all.yaml, budget.yaml", false)])
     func aFileThatItLeavesOutGetsAWarning(resources: String, warns: Bool) throws {
         let files = try Ledger().write(isRunning: false)

@@ -25,7 +25,7 @@ struct UnreadItemTests {
         (Ledger(conf: ["maxclients 3"]), "directive/maxclients"),
         (Ledger(conf: ["loadmodule /conf/raft.so"]), "directive/loadmodule"),
         (Ledger(conf: ["bind 10.1.2.3"]), "directive/bind"),
-        (Ledger(conf: ["loglevel loud"]), "directive/loglevel"),
+        (Ledger(conf: ["loglevel ${LEVEL}"]), "directive/loglevel"),
         (Ledger(conf: ["new-thing yes"], image: "redis:12.0"), "directive/new-thing"),
         (Ledger(sidecar: "image: oliver006/redis_exporter"), nil), (Ledger(sidecar: "image: healer"), "sidecar/agent"),
         (Ledger(sidecar: "image: busybox, command: [tail, -f, /data/log]"), nil),
@@ -42,6 +42,13 @@ struct UnreadItemTests {
         #expect(model.evidence.unread.map(\.id) == [id].compactMap(\.self))
         #expect(model.evidence.unread.allSatisfy { $0.location.contains(/all\.yaml:\d+:\d+/) })
         #expect(try model.answer() == (id == nil ? .passes : .undecided))
+    }
+
+    @Test(arguments: ["loglevel loud", "cluster-announce-hostname $(HOSTNAME) # its own name"])
+    func aValueThatIsCertainlyRefusedFails(line: String) throws {
+        let model: SystemModel = try Ledger(conf: [line]).write(isRunning: false).read().model
+        #expect(model.defect == .refusedConfiguration)
+        #expect(try model.answer() == .fails)
     }
 
     @Test func aStartScriptMayRejoin() throws {

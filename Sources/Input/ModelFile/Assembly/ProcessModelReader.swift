@@ -273,7 +273,7 @@ struct ProcessModelReader {
         let links = ServerLinks(
             access: ServerAccess(conf), object: "redis.conf", location: file.location, isComplete: isComplete,
             isDirect: isDirect)
-        var notes = DirectiveAccount(conf: conf, object: links.object).notes
+        var notes = DirectiveAccount(conf: conf, object: links.object, isComplete: isComplete).notes
         notes += links.notes(replicating: shape.isReplicated ? [links.access] : [])
         if directory.compose?.statesReplicas == true, !file.isResized,
             let finding = Finding(creating: shape, with: file.engine, by: "cluster")

@@ -41,6 +41,7 @@ extension FoundFiles.ManifestFiles {
 
     /// Warns of the files beside a kustomization that it leaves out, if the servers may use their objects.
     func warnOfUnlistedFiles(_ notes: inout Notes) {
+        warnOfUnrenderedKustomizations(&notes)
         let layers = plainKustomizations.map { NamespaceLayer($0.node, at: $0.path) }
         guard !layers.isEmpty else { return }
         let objects: [ListedObject] = ListedObject.all(in: documents)
@@ -56,6 +57,23 @@ extension FoundFiles.ManifestFiles {
                 at: object.node.location, "the kustomization in this folder does not list this file",
                 "the answer assumes that \(object.key.reference) is deployed in another way",
                 instead: "if it is not, run kubectl kustomize \(folder) | rehearse -")
+        }
+    }
+
+    /// Warns if the servers' file is beside a kustomization that does not list it, and whose own files are not read.
+    private func warnOfUnrenderedKustomizations(_ notes: inout Notes) {
+        for path in unrendered.compactMap(\.refusal.location.file)
+        where Kustomization.names.contains(PathText.name(of: path).lowercased()) {
+            let folder: String = PathText.folder(of: path)
+            let servers: YAMLNode? = ListedObject.all(in: documents).map(\.node).first {
+                $0.location.file.map(PathText.folder) == folder && ObjectUse.mayRunServers($0)
+            }
+            guard let servers, let file = servers.location.file else { continue }
+            notes.warn(
+                at: servers.location, "the kustomization in this folder does not list this file",
+                "the answer is for the servers without the kustomization's objects, such as its NetworkPolicies",
+                instead: "if both are deployed, run kubectl kustomize \(ShellArgument.quoted(folder)) | rehearse - "
+                    + ShellArgument.quoted(file))
         }
     }
 

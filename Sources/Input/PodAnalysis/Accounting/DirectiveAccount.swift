@@ -3,15 +3,19 @@ package import InputFields
 import RedisCluster
 package import RedisText
 import SavedText
+import SystemModel
 
 /// Finds the directives that are neither modelled nor known to be harmless.
 package struct DirectiveAccount {
     package let conf: RedisConfReader
     package let object: String
+    /// The input shows the whole configuration, so no script can correct a line.
+    private let isComplete: Bool
 
-    package init(conf: RedisConfReader, object: String) {
+    package init(conf: RedisConfReader, object: String, isComplete: Bool) {
         self.conf = conf
         self.object = object
+        self.isComplete = isComplete
     }
 
     /// Commands that servers send to each other or write into the AOF, and that clients need to find a master.
@@ -28,8 +32,8 @@ package struct DirectiveAccount {
         for (index, line) in lines.enumerated() {
             // A server checks every line as it starts, and then uses the last value of most directives.
             let applies = lastIndexByName[line.name] == index || ["loadmodule", "rename-command"].contains(line.name)
-            if let reason = refusal(of: line) {
-                notes.doubt("directive/\(line.name)", reason, of: object, at: line.location)
+            if conf.refusedValues.contains(where: { $0 == (line.name, line.location) }) {
+                notes += refusal(of: line)
             } else if applies, let risk = risk(of: line) {
                 notes.doubt("directive/\(line.name)", risk, of: object, at: line.location)
             }
@@ -37,9 +41,21 @@ package struct DirectiveAccount {
         return notes
     }
 
-    private func refusal(of line: ServerSettings.Line) -> String? {
-        conf.refusedValues.contains { $0 == (line.name, line.location) }
-            ? "the servers may refuse this value of \(line.name)" : nil
+    private func refusal(of line: ServerSettings.Line) -> Notes {
+        var notes = Notes()
+        // A tool such as envsubst may replace a variable before the files are applied, but it leaves a comment.
+        let hasVariable: Bool = ShellText.plain(line.value).contains("$") && !line.value.contains(" #")
+        guard isComplete, !hasVariable, !line.value.contains(ImportedText.placeholder) else {
+            notes.doubt(
+                "directive/\(line.name)", "the servers may refuse this value of \(line.name)", of: object,
+                at: line.location)
+            return notes
+        }
+        notes.findings.append(
+            Finding(
+                .refusedConfiguration, .problem, object, "no server starts: they refuse the value of \(line.name)",
+                advice: "correct \(line.name) at \(line.location)", causing: .refusedConfiguration))
+        return notes
     }
 
     /// Why the line may make a forecast wrong; nil if it is modelled or harmless.

@@ -36,7 +36,7 @@ package struct PodAccount {
     package init(_ pods: PodConfigurationReader, keepsNodesConf: Bool) {
         self.pods = pods
         guard pods.set.replicas > 0 else { return }
-        notes = DirectiveAccount(conf: pods.conf, object: object).notes
+        notes = DirectiveAccount(conf: pods.conf, object: object, isComplete: pods.showsAllSettings).notes
         if let finding = pods.unexpandedPassword { notes.findings.append(finding) }
         readBind()
         readInitContainers()

@@ -118,6 +118,9 @@ struct ProbeAccount {
         if hostLabels.contains(where: services.contains) {
             return .unknown("it asks a Service, and not its own server")
         }
+        if command.keepsCarriageReturn {
+            return .unknown("it compares ok with a reply that ends in a carriage return; add | tr -d '\\r'")
+        }
         let answers = command.calls.map { call, password -> AccessResult in
             let (connection, reply) = pods.answer(to: call, password: password)
             return .all([connection, command.rejectsErrors ? reply : .works])

@@ -58,6 +58,9 @@ struct BitnamiImage {
         return (self["NODES"] ?? "").split { $0.isWhitespace || $0 == "," || $0 == ";" }.map(String.init)
     }
 
+    /// The scripts of early images wrote cluster-enabled into the file, which the chart now does.
+    var mayEnableCluster: Bool { version.flatMap { Int($0.prefix { $0 != "." }) }.map { $0 < 7 } ?? false }
+
     /// Late builds of Redis 7.4 began to pass `*_EXTRA_FLAGS` to the server, so older tags may ignore them.
     var passesExtraFlags: Bool {
         guard let version else { return true }

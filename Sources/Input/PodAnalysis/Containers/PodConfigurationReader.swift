@@ -110,11 +110,22 @@ package struct PodConfigurationReader {
         for override in overrides { conf.apply(override) }
         resolveClusterMode(isConfigKnown: isConfigKnown)
         if start.untracedCommand != nil { checkNodeList(variables) }
+        warnOfMissingScript()
         if lacksConfiguration { warnOfDefaultTimeout() }
         // Serious findings need the servers' actual configuration, not an assumed one.
         let usesOnlyOptions = start.untracedCommand == nil && start.file == nil
         notes.findings += ConnectionFindings(self, isConfigKnown: isConfigKnown || usesOnlyOptions).all
         notes.findings += maxmemoryAboveLimit
+    }
+
+    private mutating func warnOfMissingScript() {
+        guard let path = unknownCommand, path.hasPrefix("/"), ShellText.isKnown(path),
+            let file = finder.configuration(at: path, in: container, of: set), file.node == nil
+        else { return }
+        notes.warn(
+            at: commandLocation, "the start script \(PrintableText.line(of: path)) is missing",
+            "\(file.object) or its key is not among the manifests, and no server starts without it",
+            instead: "add it to the input, and check that the cluster has it")
     }
 
     /// Most forecasts depend on the node timeout.

@@ -93,6 +93,12 @@ struct ProbeCommand {
         ["|| true", "|| :", "|| exit 0", "|| echo", "grep -v", "grep -qv"].contains(where: text.contains)
     }
 
+    /// Whether the probe compares a field of CLUSTER INFO with `ok`, and keeps the carriage return that ends the line.
+    var keepsCarriageReturn: Bool {
+        text.contains(/cluster_state[^\n]*\| *(cut -d|awk -F)/) && text.contains(/= *["']?ok["']? *\]/)
+            && !["\\r", "tr ", "sed ", "xargs", "%", ":0:", "cut -c"].contains(where: text.contains)
+    }
+
     /// Whether the probe fails on a server that is not part of a cluster yet.
     var needsFormedCluster: Bool {
         ["cluster_state:ok", "cluster_slots_assigned:16384", "cluster_slots_ok:16384"].contains(where: text.contains)

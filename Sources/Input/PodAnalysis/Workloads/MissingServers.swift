@@ -70,8 +70,9 @@ struct MissingServers {
             return
         }
         let release = GitOpsRelease(object)
-        let namespace =
-            (release == nil ? object["metadata"]?["namespace"]?.text : release?.namespace) ?? "NAMESPACE"
+        let destination: YAMLNode? = object.value(at: ["spec", "template", "spec", "destination"])
+        let ownNamespace: String? = (destination ?? object["metadata"])?["namespace"]?.text
+        let namespace: String = (release == nil ? ownNamespace : release?.namespace) ?? "NAMESPACE"
         let chartAdvice = release == nil ? "" : "add --chart PATH with a copy of its chart (helm pull), or "
         log.error(
             at: object.location, "\(YAMLNode.shortened(object["kind"]?.text ?? "")) without its servers",
@@ -101,7 +102,7 @@ struct MissingServers {
         }
         return custom.first { object in
             let kind = object["kind"]?.text?.lowercased() ?? ""
-            return ["helmrelease", "helmchart", "application", "cluster"].contains(kind)
+            return ["helmrelease", "helmchart", "application", "applicationset", "cluster"].contains(kind)
                 && ["redis", "valkey"].contains { mentions($0, object) }
         } ?? objects.first { finder.manifests.objects.statefulSets.isEmpty && GitOpsRelease($0) != nil }
     }

@@ -91,6 +91,7 @@ extension PodConfigurationReader {
     /// - Parameter isSuggested: a name, a label or a port mentions a cluster.
     private func isOutsideCluster(_ texts: [String], isSuggested: Bool) -> Bool {
         if finder.directory.listing != nil || OtherTopology.enableCluster(texts) { return false }
+        if bitnami?.mayEnableCluster == true { return false }
         if conf.origin.isKnown || OtherTopology(suggestedBy: texts) != .standalone { return true }
         let hasCreationCommand = ClusterCreation.find(in: finder.directory.manifests) != nil
         guard !isSuggested, !hasCreationCommand, finder.directory.environment?["spec"]?["cluster"] == nil else {
