@@ -1,7 +1,7 @@
 import Assessment
 import Kubernetes
 import Runbook
-import Survival
+package import Survival
 import SystemModel
 
 /// Rules for the scheduler.
@@ -58,6 +58,21 @@ extension ClusterState {
         let isExamplePlacement = model.evidence.hasChosenRoles && !knowsPlacement
         let lacksPlacement = !situations.isKnown || isExamplePlacement
         return lacksPlacement && !model.evidence.workers.isKnown
+    }
+
+    /// Whether required anti-affinity needs more workers than are assumed today.
+    package var antiAffinityAddsWorkers: Bool { assumesWorkers && usableWorkers.count < model.shape.nodes }
+}
+
+extension PlanGoal {
+    /// Assumed workers count as free, because the user may have them. A user who skips new workers does not.
+    package func withinWorkers(of state: ClusterState) -> PlanGoal {
+        guard maxNewWorkers == 0, state.antiAffinityAddsWorkers, !forced.contains(.requiredAntiAffinity) else {
+            return self
+        }
+        var goal: PlanGoal = self
+        goal.skipped.insert(.requiredAntiAffinity)
+        return goal
     }
 }
 

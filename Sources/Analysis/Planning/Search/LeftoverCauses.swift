@@ -19,7 +19,10 @@ struct LeftoverCauses {
             let more = unused.filter(candidate.recipe.kinds.contains)
             if !more.isEmpty { return .harmful(more, regression) }
         }
-        let skipped = unused.filter(goal.skipped.contains)
+        // `withinWorkers` skips anti-affinity for a user who has skipped new workers.
+        let skipped = unused.filter {
+            goal.skipped.contains($0) && ($0 != .requiredAntiAffinity || goal.maxNewWorkers != 0)
+        }
         if !skipped.isEmpty { return .skipped(skipped) }
         if let blocked = unused.compactMap(search.pool.builder.obstacle).last { return .unwritable(blocked) }
         if goal.maxNewWorkers == 0, !Proposal.Kind.addingWorkers.isDisjoint(with: unused) { return .needsWorkers }

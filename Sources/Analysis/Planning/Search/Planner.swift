@@ -19,7 +19,7 @@ package final class Planner: Sendable {
     /// - Parameter year: today's year, if the caller has one already.
     package init(_ today: Assessment, goal: PlanGoal = PlanGoal(), year: YearOutlook? = nil, reader: any PatchReader) {
         self.today = today
-        self.goal = goal.withProbeFixes(for: today.model)
+        self.goal = goal.withProbeFixes(for: today.model).withinWorkers(of: today.state)
         pool = CandidatePool(today, year: year ?? YearOutlook(today), reader)
     }
 

@@ -136,7 +136,12 @@ package struct PlanReport {
         let rollout = FixRollout(plan.fixes, of: reader.loaded)
         var cautions: [String] = [rollout.scriptRepair].compactMap(\.self)
         cautions += plan.trades.map { "Trade-off: \(deficitText.clause($0))." }
-        cautions += plan.fixes.filter { $0.layout != nil && $0.kind != .safeRoles }.compactMap(\.condition)
+        cautions += plan.fixes.filter { $0.layout != nil && $0.kind != .safeRoles }.compactMap { fix in
+            let addsWorkers: Bool = fix.kind == .requiredAntiAffinity && state.antiAffinityAddsWorkers
+            guard addsWorkers, !plan.goal.forced.contains(fix.kind) else { return fix.condition }
+            return "This needs at least \(state.model.shape.nodes) workers. For a plan with "
+                + "\(state.usableWorkers.count), add --skip \(PlanRequest.newWorkers)."
+        }
         cautions += plan.fixes.filter { $0.kind == .disruptionBudget }.compactMap(\.condition)
         if FailoverHook.isBehindProxy(in: state.model) {
             cautions.append("The service mesh is not simulated, so the events stay undecided.")

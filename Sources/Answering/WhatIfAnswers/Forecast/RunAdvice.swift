@@ -45,7 +45,8 @@ struct RunAdvice {
         }
 
         let lab = QuestionLab(asked, scenario.question, unfixed: assessment)
-        lab.allows = { Self.allows($0, goal ?? PlanGoal(), isPatchWanted: isPatchWanted) }
+        let limited: PlanGoal = (goal ?? PlanGoal()).withinWorkers(of: assessment.state)
+        lab.allows = { Self.allows($0, limited, isPatchWanted: isPatchWanted) }
         // Nothing can be rolled out before the cluster is healthy.
         let forced: [Proposal.Kind] = Proposal.Kind.allCases.filter {
             goal?.forced.contains($0) == true || (isPatchWanted && $0 == .connection)
