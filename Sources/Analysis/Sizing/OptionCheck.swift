@@ -135,7 +135,7 @@ struct OptionCheck {
     }
 
     private func counts(_ limit: LimitUse) -> Bool {
-        (limit.kind != .eviction || aim == .keepAllKeys) && !ignored.contains(limit.name)
+        (limit.kind != .eviction || aim != .fit) && !ignored.contains(limit.name)
     }
 
     func exceeded(in model: CapacityModel, at amounts: Demand, _ groups: [CapacityModel.LimitGroup])

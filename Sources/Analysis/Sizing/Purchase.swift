@@ -68,6 +68,7 @@ package enum Purchase {
         }
         guard isDecided, plan.history?.isReliable != false else { return .nothingNeeded(smaller: nil) }
         check.aim = .shrink
+        check.ignored = Set(plan.limits.filter { $0.limit.kind == .eviction && $0.isExceeded }.map(\.limit.name))
         if let history = plan.history { check.amounts = history.amountsForShrinking(within: check.months) }
         return .nothingNeeded(smaller: SizeSearch(check).options.first)
     }

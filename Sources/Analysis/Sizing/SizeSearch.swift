@@ -12,7 +12,7 @@ struct SizeSearch {
         case fit
         /// Nor does a cache evict keys.
         case keepAllKeys
-        /// No limit is reached by a much smaller cluster.
+        /// A much smaller cluster reaches no limit, and evicts no keys unless today's does.
         case shrink
     }
 

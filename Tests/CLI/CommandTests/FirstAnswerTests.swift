@@ -109,6 +109,66 @@ struct FirstAnswerTests {
         #expect(plan.errors.contains("First correct the start") == !isVouched, "\(plan)")
     }
 
+    @Test func aPlanKeepsToTheAssumedWorkersIfNewOnesAreSkipped() throws {
+        let usual: String = try run("app --runs 4").output.spacedWords.joined(separator: " ")
+        #expect(usual.contains("at least 6 workers. For a plan with 3, add --skip new-workers."), "\(usual)")
+        let frugal: String = try run("app --runs 4 --skip new-workers").output
+        #expect(frugal.contains("worker-spread: ") && !frugal.contains("anti-affinity: "), "\(frugal)")
+    }
+
+    @Test func aSmallerCacheHasTheRoomThatIsPromisedBeforeItEvicts() throws {
+        let dump = ClusterDump(workers: 3, directives: ["maxmemory 2gb", "maxmemory-policy allkeys-lru"])
+        let line: String = "capacity app --set memory=4Gi --set volume=20Gi --set data=1GB --set traffic=10k --runs 2"
+        let result = try run(line, servers: dump.text)
+        let text: String = result.output.spacedWords.joined(separator: " ")
+        #expect(text.contains(/would do, with room for \d+ % more workload/), "\(result)")
+    }
+
+    @Test(arguments: [("", true), (" | tr -d \"\\r\"", false)])
+    func aProbeThatKeepsACarriageReturnIsUndecided(filter: String, isUndecided: Bool) throws {
+        let script: String = "s=$(redis-cli cluster info | grep cluster_state | cut -d: -f2\(filter)); [ \"$s\" = ok ]"
+        let probe: String = "livenessProbe: {exec: {command: [sh, -c, '\(script)']}}"
+        let servers: String = Self.servers.replacing(/( +)image: redis:7.2/) { "\($0.0)\n\($0.1)\(probe)" }
+        let result = try run("check app", servers: servers)
+        #expect(
+            result.output.spacedWords.joined(separator: " ").contains("carriage return") == isUndecided, "\(result)")
+    }
+
+    @Test func anApplicationSetIsNamedAsTheSourceOfTheServers() throws {
+        let set: String = """
+            apiVersion: argoproj.io/v1alpha1
+            kind: ApplicationSet
+            metadata: {name: cache, namespace: argocd}
+            spec: {template: {spec: {destination: {namespace: shop}, source: {chart: valkey-cluster}}}}
+            """
+        let result = try run("app", servers: set)
+        #expect(
+            result.errors.contains("ApplicationSet without its servers") && result.errors.contains("-n shop"),
+            "\(result)")
+    }
+
+    @Test func anEarlyBitnamiImageMayEnableTheClusterItself() throws {
+        let servers: String = Self.servers.replacing("cluster-enabled yes", with: "# no cluster-enabled")
+            .replacing("redis:7.2", with: "bitnami/redis-cluster:6.0.3")
+            .replacing("command: [redis-server, /conf/redis.conf]", with: "args: []")
+            .replacing("mountPath: /conf", with: "mountPath: /opt/bitnami/redis/etc")
+        let result = try run("app --no-advice --runs 2", servers: servers)
+        #expect(result.output.contains("3 masters and 3 replicas"), "\(result)")
+    }
+
+    @Test func aMissingStartScriptIsNamed() throws {
+        let servers: String = Self.servers.replacing("[redis-server, /conf/redis.conf]", with: "[/conf/start.sh]")
+        let result = try run("app --no-advice --runs 2", servers: servers)
+        #expect(result.errors.contains("the start script /conf/start.sh is missing: ConfigMap"), "\(result)")
+    }
+
+    @Test(arguments: ["", " --set data=100MB --set traffic=1k"])
+    func capacitySaysThatNoServerStarts(workload: String) throws {
+        let servers: String = Self.servers.replacing("dir /data", with: "dir /data\n    loglevel loud")
+        let text: String = try run("capacity app --runs 2\(workload)", servers: servers).output
+        #expect(text.contains("As configured, its servers refuse their configuration"), "\(text)")
+    }
+
     @Test func aPlanNamesAClaimThatIsNotMounted() throws {
         let servers: String = Self.servers.replacing(/,? ?\{name: data, mountPath: \/data\}/, with: "")
         let text: String = try run("app --goal delete-master --runs 4", servers: servers).output

@@ -48,8 +48,9 @@ package struct OverviewReport {
     var acceptedLostKeys: String?
     /// The command for this cluster, without options.
     var command = ""
-    /// The command that writes the plan, and the one that asks about an event.
-    var followUps: (patch: String, whatIf: @Sendable (FaultKind) -> String)?
+    /// The command that writes the plan, or that explains a defect, which no patch repairs. And the one that asks about
+    /// an event.
+    var followUps: (plan: String, whatIf: @Sendable (FaultKind) -> String)?
     /// The commands that replay its runs.
     var replay: RunReplay?
     /// The availability objective, a fraction.
@@ -156,7 +157,7 @@ package struct OverviewReport {
             [.down, .warn].contains($0.status) && accepted[$0.kind] == nil
         }
         let closerLook: String? = (worst ?? study.events.first).flatMap { followUps?.whatIf($0.kind) }
-        overview.next = overview.keepGreen ?? (overview.fixes.isEmpty ? closerLook : followUps?.patch)
+        overview.next = overview.keepGreen ?? (overview.fixes.isEmpty ? closerLook : followUps?.plan)
         return overview
     }
 

@@ -149,7 +149,9 @@ package struct OverviewSurvey: Sendable {
             report.command = CommandText.followUp("overview", options.input.arguments + gateArguments, overrides)
             let input: ClusterInput = options.input.replacing(overrides: overrides)
             report.followUps = (
-                input.followUp("overview", arguments + options.seedArguments + ["--patch", "fix"]),
+                loaded.model.defect == nil
+                    ? input.followUp("overview", arguments + options.seedArguments + ["--patch", "fix"])
+                    : input.followUp("check", []),
                 { input.followUp("what-if", [$0.rawValue] + options.samplingArguments) }
             )
             report.replay = RunReplay(input, seed: options.seed)

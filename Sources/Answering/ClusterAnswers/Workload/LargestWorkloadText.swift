@@ -57,7 +57,6 @@ package struct LargestWorkloadText {
             bound.map { "More \(name) exceeds the \($0.limit.subject). Then \($0.limit.consequence)." }
         }
         let doubts: [String?] = [
-            model.model.defect.map { "As configured, \($0.rawValue): rehearse check says why." },
             Overload(model.model).map { "\($0.clause.capitalizedFirst)." },
             largest.knowsMemory ? nil : "Memory may run out first: the files state no limit for it, and no maxmemory.",
             largest.dataWithinRequest.map {
