@@ -59,9 +59,13 @@ final class RunStore: Sendable {
         var scenario = standardFaults.scenario(of: run.fault, horizon: standardFaults.horizon)
         if !staysDown { scenario.horizon = run.length }
         let simulation = ClusterSimulation(model: model(for: run.fault), scenario: scenario, seed: effort.seed)
-        simulation.skipsIdleUpgradeTime = run.fault.isStandard
+        simulation.skipsIdleUpgradeTime = skipsIdleTime(in: run.fault)
         return simulation
     }
+
+    /// The shortcut changes the random numbers. A requested number of runs goes without it, so that they are the same
+    /// runs as those of `run` and `timeline`.
+    private func skipsIdleTime(in fault: Fault) -> Bool { fault.isStandard && !effort.isFixed }
 
     private func model(for fault: Fault) -> SystemModel {
         fault.kinds.contains(where: \.needsWrites) ? model.underLoad : model
@@ -73,8 +77,10 @@ final class RunStore: Sendable {
         let model = model(for: faults[0])
         let plans = faults.map { RunPlan($0, model, endsAtResyncLoop: endsAtResyncLoop) }
         let jobs = runs.map { Effort.Job(scenario: $0 % faults.count, run: $0) }
+        let skips: [Bool] = faults.map(skipsIdleTime)
         let faultRuns = effort.map(model, plans.map(\.scenario), jobs: jobs) { simulation, run in
-            plans[run % plans.count].run(run, in: simulation, waits: waits)
+            simulation.skipsIdleUpgradeTime = skips[run % plans.count]
+            return plans[run % plans.count].run(run, in: simulation, waits: waits)
         }
         guard let faultRuns else { throw Interrupted() }
         return faultRuns
@@ -147,7 +153,6 @@ private struct RunPlan: Sendable {
     }
 
     func run(_ number: Int, in simulation: ClusterSimulation, waits: Bool) -> FaultRun {
-        simulation.skipsIdleUpgradeTime = fault.isStandard
         simulation.recorder.keepsServing = maintenance != nil
         if let maintenance {
             let goal = maintenance.goal

@@ -134,12 +134,24 @@ package struct OverviewDifference {
         return change
     }
 
-    /// Whether some event gets worse, or shows a new role drift that more runs could confirm.
+    /// Whether some event gets worse, or shows a new role drift or a longer downtime that more runs could confirm.
     static func mayRegress(from old: ClusterOverview, to new: ClusterOverview) -> Bool {
-        let drifts: Bool = new.events.contains { after in
-            old.events.contains { $0.id == after.id && beginsToDrift(from: $0, to: after, in: old) }
+        let isSuspect: Bool = new.events.contains { after in
+            old.events.contains { before in
+                before.id == after.id
+                    && (beginsToDrift(from: before, to: after, in: old) || mayBeSlower(after, than: before))
+            }
         }
-        return drifts || Self(from: old, to: new).changes.contains { $0.verdict == .worse }
+        return isSuspect || Self(from: old, to: new).changes.contains { $0.verdict == .worse }
+    }
+
+    /// Whether twice the difference of the medians would be a regression, whatever their intervals are.
+    private static func mayBeSlower(_ new: Event, than old: Event) -> Bool {
+        guard let before = old.downtime.p50, let after = new.downtime.p50 else { return false }
+        let doubled: Double = before + 2 * (after - before)
+        return SampledFigure(doubled, low: doubled, scale: 1e-3).isWorse(
+            than: SampledFigure(before, high: before, scale: 1e-3),
+            as: .downtime(of: FaultKind(rawValue: new.id), limit: new.limit / 1000))
     }
 
     /// Whether some runs now leave the masters placed so that the next loss is fatal. False if that loss was fatal for

@@ -79,6 +79,15 @@ struct AnswerLawTests {
         #expect(session.tally.breaches.isEmpty)
     }
 
+    /// The first has a rare failure in an upgrade. In the second, only all runs show that a restart gets slower.
+    @Test(arguments: [(9345, "", "upgrade-workers"), (9349, "workers=+1", "lose-worker")])
+    func allCommandsJudgeTheSameRuns(seed: Int, changes: String, event: String) throws {
+        var random = RandomStream(key: UInt64(seed))
+        let session = try LawSession(.drawn(from: &random), seed: seed, tally: LawTally())
+        session.check(LawQuestion(changes: changes.spacedWords, event: [event]))
+        #expect(session.tally.breaches.isEmpty)
+    }
+
     /// With local volumes, `what-if` also raises this cluster's PodDisruptionBudget, which decides the cause.
     @Test func aCauseIsThatOfTheWholeChange() throws {
         var random = RandomStream(key: 9041)
@@ -121,13 +130,14 @@ struct AnswerLawTests {
         #expect(try session.whatIf(["rejoin"]).result.clusters[0].worseEvents.isEmpty)
     }
 
-    /// A longer grace period leaves this cluster's median downtime alone, but lets full servers come back.
+    /// With this cluster's median downtime unchanged, a full server comes back in one version but not in the other.
     @Test func aGainThatTheMedianHidesIsShown() throws {
         var random = RandomStream(key: 9077)
         let session = try LawSession(.drawn(from: &random), seed: 9077, tally: LawTally())
         session.check(LawQuestion(changes: ["grace-period=5s,60s"]))
         #expect(session.tally.breaches.isEmpty)
-        #expect(session.tally.screens[0].mentions("Why Today upgrade-workers is undecided: with as much data as fits"))
+        let screen = LawScreen(try session.whatIf(["grace-period=5s,60s", "--seed", "3"]))
+        #expect(screen.mentions("Why Today upgrade-workers is undecided: with as much data as fits"))
     }
 
     @Test func aHarmfulChoiceFromAListIsFound() throws {
