@@ -70,7 +70,7 @@ extension ClusterState {
     }
 
     private struct WorkerSignature: Hashable {
-        /// It is the NFS server or runs the control plane.
+        /// It is the NFS server, or runs the control plane or the operator.
         let hostsSharedService: Bool
         let isCloudInstance: Bool
     }
@@ -86,7 +86,9 @@ extension ClusterState {
         var signature = DomainSignature(harm: likeliestHarm(of: fault))
         let hitWorkers = Set(fault.workers ?? [])
         for node in kubernetes?.objects.nodes ?? [] where hitWorkers.contains(node.name) {
-            let hostsSharedService = node.isControlPlane || node.name == kubernetes?.nfsServerNode
+            let hostsSharedService =
+                node.isControlPlane
+                || [kubernetes?.nfsServerNode, kubernetes?.clusterOperator?.worker].contains(node.name)
             let worker = WorkerSignature(hostsSharedService: hostsSharedService, isCloudInstance: node.isCloudInstance)
             signature.workers[worker, default: 0] += 1
         }
