@@ -36,10 +36,21 @@ struct PerPodClaims {
         // `identity` says how durable the storage of nodes.conf is. Only a persistent volume follows a pod everywhere.
         let setsWithoutVolume = deployment.roster.sets.indices.filter { deployment.files[$0].identity < .volume }
         needs = setsWithoutVolume.map { index in
-            let volume = directories[index].volume ?? Self.freeName(in: deployment.roster.sets[index])
+            let set: StatefulSet = deployment.roster.sets[index]
+            let unused: String? = Self.reusableClaim(of: set, deployment.objects.storageClasses)
+            let volume: String = directories[index].volume ?? unused ?? Self.freeName(in: set)
             return (set: index, dataDirectory: directories[index], volume: volume)
         }
         if needs.isEmpty { return nil }
+    }
+
+    /// A claim template that no container mounts. One on NFS does not count, unless a new claim would be there too.
+    private static func reusableClaim(of set: StatefulSet, _ classes: [StorageClass]) -> String? {
+        let avoided: [String?] = classes.filter { !$0.isDefault && StorageKind(driver: $0.provisioner) == .nfs }.map(
+            \.name)
+        return set.volumeClaimTemplates.first {
+            set.unmountedClaims.contains($0.name) && !avoided.contains($0.storageClass)
+        }?.name
     }
 
     /// A name that no volume of the set has.
@@ -48,22 +59,30 @@ struct PerPodClaims {
         return ["data", "redis-data"].first { !usedNames.contains($0) } ?? "nodes-conf"
     }
 
+    /// Whether all pods have their claim already, and only lack its mount.
+    private var onlyMounts: Bool {
+        needs.allSatisfy { deployment.roster.sets[$0.set].unmountedClaims.contains($0.volume) }
+    }
+
     var proposal: Proposal {
-        Proposal(
-            kind: .ownClaims, title: "Add a PersistentVolumeClaim per pod, so that nodes.conf survives a restart",
-            layout: modelWithClaims, files: files, steps: steps, condition: condition)
+        let action: String = onlyMounts ? "Mount the unused claim of each pod" : "Add a PersistentVolumeClaim per pod"
+        return Proposal(
+            kind: .ownClaims, title: "\(action), so that nodes.conf survives a restart", layout: modelWithClaims,
+            files: files, steps: steps, condition: condition)
     }
 
     private var condition: String? {
-        let unmounted: [String] = needs.flatMap { need in
-            let set: StatefulSet = deployment.roster.sets[need.set]
-            let containers: [Container] = set.template.spec.containers + set.template.spec.initContainers
-            let mounted = Set<String>(containers.flatMap(\.mounts).map(\.volume))
-            return set.volumeClaimTemplates.map(\.name).filter { !mounted.contains($0) }
+        for need in needs {
+            let unmounted: [String] = deployment.roster.sets[need.set].unmountedClaims
+            if unmounted.contains(need.volume) {
+                return
+                    "The claims \"\(need.volume)\" are assumed to be empty. Remove any files of an earlier mount first."
+            }
+            if let name = unmounted.first {
+                return "No container mounts the existing claim template \"\(name)\", so it stores nothing."
+            }
         }
-        return unmounted.first.map {
-            "No container mounts the existing claim template \"\($0)\", so it stores nothing."
-        }
+        return nil
     }
 
     // MARK: File changes
@@ -83,6 +102,7 @@ struct PerPodClaims {
     }
 
     private func edits(claiming volume: String, of set: StatefulSet) -> [FileChange.Edit] {
+        if set.unmountedClaims.contains(volume) { return [] }
         let storage = storageClass
         var entries: [Fragment.Entry] = []
         if !storage.isDefault { entries.append(.init("storageClassName", .string(storage.name))) }
@@ -115,7 +135,9 @@ struct PerPodClaims {
         let setNames = deployment.roster.sets.map(\.name)
         kubernetes.changeRoster { roster in
             roster.changeSets { set in
-                guard let need = needs.first(where: { setNames[$0.set] == set.name }) else { return }
+                guard let need = needs.first(where: { setNames[$0.set] == set.name }),
+                    !set.unmountedClaims.contains(need.volume)
+                else { return }
                 set.template.spec.volumes.removeAll { $0.name == need.volume }
                 set.volumeClaimTemplates.append(
                     PersistentVolumeClaim(
@@ -159,10 +181,13 @@ struct PerPodClaims {
                 )
             ]
         }
-        var steps: [Step] = [
-            .hint("claims can't be added to an existing StatefulSet: delete it but keep its pods, then apply this")
-        ]
-        steps += sets.map { Step(shown: [shell.command("delete statefulset", [$0.name, "--cascade=orphan"])]) }
+        var steps: [Step] = [.hint("first set updateStrategy to OnDelete, so that no pod restarts by itself")]
+        if !onlyMounts {
+            steps = [
+                .hint("claims can't be added to an existing StatefulSet: delete it but keep its pods, then apply this")
+            ]
+            steps += sets.map { Step(shown: [shell.command("delete statefulset", [$0.name, "--cascade=orphan"])]) }
+        }
         steps += [
             .applyingFiles,
             .hint("delete one pod at a time, from ordinal 0 up; for a master, first run CLUSTER FAILOVER"),
@@ -173,5 +198,14 @@ struct PerPodClaims {
                 .manual("a master without a replica loses its data with its pod: back it up, then replace the pods"))
         }
         return steps
+    }
+}
+
+extension StatefulSet {
+    /// The names of the claim templates that no container mounts.
+    fileprivate var unmountedClaims: [String] {
+        let containers: [Container] = template.spec.containers + template.spec.initContainers
+        let mounted = Set<String>(containers.flatMap(\.mounts).map(\.volume))
+        return volumeClaimTemplates.map(\.name).filter { !mounted.contains($0) }
     }
 }
