@@ -20,7 +20,7 @@ struct ChangeTests {
         }
 
         func diff(_ options: String = "--fail-on worse", new: String = "pr.yaml") throws -> Tool.Result {
-            try run("diff main.yaml \(new) --on dump.yaml --on nodes.txt --runs 1 --quiet \(options)")
+            try run("diff main.yaml \(new) --on dump.yaml --on nodes.txt --runs 1 --seed 2 --quiet \(options)")
         }
 
         func run(_ arguments: String) throws -> Tool.Result {

@@ -116,6 +116,18 @@ struct FirstAnswerTests {
         #expect(frugal.contains("worker-spread: ") && !frugal.contains("anti-affinity: "), "\(frugal)")
     }
 
+    @Test func theWorkersOfAPlanIncludeItsNewReplicas() throws {
+        let text: String = try run("app --with add-replica --skip worker-spread --runs 4").output.spacedWords.joined(
+            separator: " ")
+        #expect(text.contains("anti-affinity: ") && text.contains("This needs at least 9 workers"), "\(text)")
+    }
+
+    @Test func firstReplicasNeedNoMoreWorkersThanAreAssumed() throws {
+        let servers: String = Self.servers.replacing("replicas: 6", with: "replicas: 3")
+        let text: String = try run("app --runs 4", servers: servers).output
+        #expect(text.contains("add-replica: ") && !text.contains("anti-affinity: "), "\(text)")
+    }
+
     @Test func aSmallerCacheHasTheRoomThatIsPromisedBeforeItEvicts() throws {
         let dump = ClusterDump(workers: 3, directives: ["maxmemory 2gb", "maxmemory-policy allkeys-lru"])
         let line: String = "capacity app --set memory=4Gi --set volume=20Gi --set data=1GB --set traffic=10k --runs 2"
@@ -169,12 +181,12 @@ struct FirstAnswerTests {
         #expect(text.contains("As configured, its servers refuse their configuration"), "\(text)")
     }
 
-    @Test func aPlanNamesAClaimThatIsNotMounted() throws {
+    @Test func aPlanMountsAnUnusedClaim() throws {
         let servers: String = Self.servers.replacing(/,? ?\{name: data, mountPath: \/data\}/, with: "")
-        let text: String = try run("app --goal delete-master --runs 4", servers: servers).output
-        #expect(
-            text.spacedWords.joined(separator: " ").contains("claim template \"data\", so it stores nothing"), "\(text)"
-        )
+        let result = try run(
+            "app --goal delete-master --runs 4 --patch fix; cat fix/*.yaml", servers: servers)
+        #expect(result.output.contains("claims: Mount the unused claim"), "\(result)")
+        #expect(result.output.contains(#""mountPath": "/data""#) && !result.output.contains("redis-data"), "\(result)")
     }
 
     @Test(arguments: [("true", true), ("mkdir /tls", false), ("cp -r /conf/. /", false), ("cp /a /tmp/tls", true)])

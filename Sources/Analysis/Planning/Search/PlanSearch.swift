@@ -255,6 +255,12 @@ struct PlanSearch {
         return result
     }
 
+    /// Nothing is bought for a dataset that is only assumed.
+    private func isWorth(_ kind: Proposal.Kind, _ deficit: Deficit?) -> Bool {
+        guard case .event(_, .ifFull)? = deficit else { return true }
+        return !kind.addsResources
+    }
+
     /// A deficit that the candidate would have without a step; nil if it does not need the step.
     private func reason(for kind: Proposal.Kind, in candidate: Candidate) throws(Interrupted) -> Deficit? {
         let withoutStep = pool[candidate.recipe.removing(kind)]
@@ -265,15 +271,18 @@ struct PlanSearch {
             // No other step helps with this event, so it would stay as it is today.
             let today = try examiner.grade(.event(event), of: baseline)
             // The failback job cures no event in particular, but it repairs the roles after any of them.
-            if today.severity == .drifts { continue }
+            if today.severity == .drifts || !isWorth(kind, today.miss) { continue }
             if today.missesMore(than: try examiner.grade(.event(event), of: candidate)) { return today.miss }
         }
         // A step that is needed usually shows that in the first event that it cures.
-        let stages = [
+        var stages = [
             Array(curedChecks.prefix(1)), Array(curedChecks.dropFirst()),
             examiner.checks.filter { !curedChecks.contains($0) },
         ]
-        if let (_, deficit) = try firstDeficit(of: withoutStep, in: stages, worseThan: candidate) { return deficit }
+        while let (check, deficit) = try firstDeficit(of: withoutStep, in: stages, worseThan: candidate) {
+            if isWorth(kind, deficit) { return deficit }
+            stages = stages.map { $0.filter { $0 != check } }
+        }
         // With worker-spread, pods that are evicted together sometimes cost minutes, which a few upgrades can miss.
         let layout = candidate.sequence.layout
         if kind == .disruptionBudget, candidate.recipe.kinds.contains(.hostnameSpread),

@@ -1,6 +1,7 @@
 import Assessment
 import Availability
 import Statistics
+import Survival
 
 /// Weighs the results of searches with different numbers of workers, and with or without the user's own steps.
 extension Planner {
@@ -47,8 +48,11 @@ extension Planner {
         let generous = PlanSearch(pool: pool, examiner: Examiner(goal, baseline: baseline, thorough: examiner.thorough))
         let (larger, _) = try generous.bestCandidate()
         let count = larger.sequence.cost.workers - plan.sequence.cost.workers
-        guard count > 0, let kind = larger.sequence.fixes.map(\.kind).last(where: Proposal.Kind.addingWorkers.contains)
-        else { return choice }
+        // Assumed workers are added by the placement rules of new pods, without a step of their own.
+        let costly: Set<Proposal.Kind> = today.state.assumesWorkers ? [.anotherReplica] : Proposal.Kind.addingWorkers
+        guard count > 0, let kind = larger.sequence.fixes.map(\.kind).last(where: costly.contains) else {
+            return choice
+        }
         var gains: [Deficit] = []
         for (grade, gradeWithWorkers) in try zip(examiner.grades(of: plan), examiner.grades(of: larger)) {
             if grade.missesMore(than: gradeWithWorkers), let miss = grade.miss { gains.append(miss) }

@@ -30,8 +30,13 @@ struct FixSequence {
     private(set) var layout: ClusterState
     /// A rollout has moved pods, so later commands depend on where the scheduler really puts them.
     private var followsRollout = false
+    /// If the workers are only assumed, the user may have one for each of today's pods. Only further ones are a cost.
+    private let freeWorkers: Int
 
-    init(_ state: ClusterState) { layout = state }
+    init(_ state: ClusterState) {
+        layout = state
+        freeWorkers = max(state.workers.count, state.servers.count)
+    }
 
     var kinds: Set<Proposal.Kind> { Set(fixes.map(\.kind)) }
 
@@ -58,7 +63,7 @@ struct FixSequence {
     var cost: PlanCost {
         let workers = layout.kubernetes?.objects.nodes.count ?? layout.workers.count
         return PlanCost(
-            workers: layout.assumesWorkers ? 0 : workers, pods: layout.servers.count,
+            workers: layout.assumesWorkers ? max(0, workers - freeWorkers) : workers, pods: layout.servers.count,
             fileChanges: fixes.count { !$0.files.isEmpty }, steps: fixes.count)
     }
 }

@@ -139,7 +139,7 @@ package struct PlanReport {
         cautions += plan.fixes.filter { $0.layout != nil && $0.kind != .safeRoles }.compactMap { fix in
             let addsWorkers: Bool = fix.kind == .requiredAntiAffinity && state.antiAffinityAddsWorkers
             guard addsWorkers, !plan.goal.forced.contains(fix.kind) else { return fix.condition }
-            return "This needs at least \(state.model.shape.nodes) workers. For a plan with "
+            return "This needs at least \(plan.after.model.shape.nodes) workers. For a plan with "
                 + "\(state.usableWorkers.count), add --skip \(PlanRequest.newWorkers)."
         }
         cautions += plan.fixes.filter { $0.kind == .disruptionBudget }.compactMap(\.condition)
