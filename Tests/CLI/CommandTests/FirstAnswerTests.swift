@@ -181,6 +181,13 @@ struct FirstAnswerTests {
         #expect(text.contains("As configured, its servers refuse their configuration"), "\(text)")
     }
 
+    @Test func aPlanMountsNoRawBlockClaim() throws {
+        let servers: String = Self.servers.replacing(/,? ?\{name: data, mountPath: \/data\}/, with: "")
+            .replacing("accessModes:", with: "volumeMode: Block, accessModes:")
+        let text: String = try run("app --goal delete-master --runs 4", servers: servers).output
+        #expect(text.contains("claims: Add a PersistentVolumeClaim"), "\(text)")
+    }
+
     @Test func aPlanMountsAnUnusedClaim() throws {
         let servers: String = Self.servers.replacing(/,? ?\{name: data, mountPath: \/data\}/, with: "")
         let result = try run(

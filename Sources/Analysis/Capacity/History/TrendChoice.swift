@@ -16,17 +16,13 @@ struct TrendChoice {
             guard let other = PeakTrend(series, cycle: days), other.error < 0.7 * trend.error else { continue }
             (trend, cycle) = (other, days)
         }
-        // With few purges, the months' levels depend on where in the cycle the series begins and ends.
-        if let purges = steps.purges, purges.error < trend.error || 3 * purges.interval > 2 * series.span {
-            trend.tilt(to: purges.slope, error: purges.error)
-        }
         considerCompound(series)
         // A change of pace must be larger than the ups and downs that the series has had anyway.
         let decline: Double = min(0, whole.slope)
         let fall: Double = Self.largestFall(of: series.mapPeaks { $0.peak - decline * Double($0.day - series.lastDay) })
         let swing: Double = steps.recurring.map { abs($0.change) }.reduce(fall, max)
         for days in Self.periods where 4 * days <= 3 * series.span && 2 * days >= 3 * steps.purgeInterval {
-            consider(series.last(days: days), of: series, swing: swing)
+            consider(series.last(days: days), of: series.span, swing: swing)
         }
         // A noisy series may be growing even if its trend is flat.
         let mayHideGrowth: Bool = 365 * trend.error > 0.02 * trend.level
@@ -81,7 +77,7 @@ struct TrendChoice {
         }
     }
 
-    private mutating func consider(_ part: DailySeries, of series: DailySeries, swing: Double) {
+    private mutating func consider(_ part: DailySeries, of span: Int, swing: Double) {
         guard let recent = PeakTrend(part, cycle: cycle), let weekly = part.weeklyChanges.map(\.change).median else {
             return
         }
@@ -91,11 +87,6 @@ struct TrendChoice {
         let difference: Double = min(abs(recent.slope - expected), abs(weekly / 7 - expected))
         let doubt: Double = max((swing - 2 * part.noise) / days, 2 * recent.error, 0.1 * abs(expected))
         guard difference > doubt else { return }
-        // A recovery from the quiet season is no new pace.
-        let excess: Double = recent.slope - expected
-        if part.span > 56, excess > 0, excess * days < 2 * swing, Self.repeatsLastYear(series, within: excess / 2) {
-            return
-        }
         // An order follows the slower of two plausible paces, and the faster one keeps the cluster from passing.
         let isSlower: Bool = recent.slope < expected && (part.span > 28 || !rivals.isEmpty || difference > 1.4 * doubt)
         let isSteady: Bool = part.span > 28 || abs(weekly / 7 - recent.slope) + recent.error < 0.1 * difference
@@ -104,19 +95,12 @@ struct TrendChoice {
         }
         // Growth may resume, unless the series has been level for months.
         let unevenness: Double = max(recent.scatter, abs(recent.slope) * days / 4)
-        if part.span > 56, 3 * part.span > series.span, difference > 2 * doubt, unevenness <= 0.4 * part.noise {
+        if part.span > 56, 3 * part.span > span, difference > 2 * doubt, unevenness <= 0.4 * part.noise {
             rivals = []
         } else {
             rivals.append((trend.isCompound ? .compound : .pace(days: trend.days.count), trend))
         }
         trend = recent
-    }
-
-    /// Whether the last weeks rise no faster than the same weeks did a year before, give or take this slope.
-    private static func repeatsLastYear(_ series: DailySeries, within tolerance: Double) -> Bool {
-        let changes = series.changes(over: 364).map { DailySeries.Point(day: $0.day, peak: $0.change, usual: nil) }
-        guard let recent = DailySeries(changes), let line = DailyLine(recent) else { return false }
-        return line.slope < tolerance
     }
 
     /// The most by which a week was below an earlier one.

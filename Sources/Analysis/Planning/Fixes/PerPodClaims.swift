@@ -49,7 +49,7 @@ struct PerPodClaims {
         let avoided: [String?] = classes.filter { !$0.isDefault && StorageKind(driver: $0.provisioner) == .nfs }.map(
             \.name)
         return set.volumeClaimTemplates.first {
-            set.unmountedClaims.contains($0.name) && !avoided.contains($0.storageClass)
+            set.unmountedClaims.contains($0.name) && $0.volumeMode == .filesystem && !avoided.contains($0.storageClass)
         }?.name
     }
 
