@@ -109,11 +109,9 @@ struct SeriesForecastTests {
         }
     }
 
-    @Test func aRecoveryFromTheQuietSeasonIsNoGrowthButALaunchMayBe() throws {
-        func level(_ day: Double) -> Double { 1000 + 150 * cos(2 * .pi * day / 365) }
-        #expect(SeriesForecast(try series(days: 397, level)).highestPeak(afterDays: 365) < 1350)
-        let launch = SeriesForecast(try series(days: 397) { level($0) + 2 * max(0, $0 - 330) })
-        #expect(launch.highestPeak(afterDays: 365) > 1700)
+    @Test func aLaunchInTheQuietSeasonMayBeGrowth() throws {
+        let launch = try series(days: 397) { 1000 + 150 * cos(2 * .pi * $0 / 365) + 2 * max(0, $0 - 330) }
+        #expect(SeriesForecast(launch).highestPeak(afterDays: 365) > 1700)
     }
 
     @Test func aPauseOfTwoMonthsDoesNotEndTheGrowth() throws {

@@ -16,6 +16,10 @@ struct TrendChoice {
             guard let other = PeakTrend(series, cycle: days), other.error < 0.7 * trend.error else { continue }
             (trend, cycle) = (other, days)
         }
+        // With few purges, the months' levels depend on where in the cycle the series begins and ends.
+        if let purges = steps.purges, purges.error < trend.error || 3 * purges.interval > 2 * series.span {
+            trend.tilt(to: purges.slope, error: purges.error)
+        }
         considerCompound(series)
         // A change of pace must be larger than the ups and downs that the series has had anyway.
         let decline: Double = min(0, whole.slope)
