@@ -7,6 +7,8 @@ package struct UnrenderedManifests {
     package var name: String
     /// A diagnostic that names the command to render it. It is an error if no other file has the servers.
     package var refusal: Diagnostic
+    /// It is one file of a chart whose Chart.yaml was not found.
+    package var isHelmTemplate: Bool = false
 
     /// - Parameters:
     ///   - folder: the chart's folder.
@@ -51,7 +53,7 @@ package struct UnrenderedManifests {
                     "run helm template NAME CHART > \(ShellArgument.quoted(unusedFileName("rendered", tree))), "
                     + "with the "
                     + "directory of its chart as CHART"
-            ))
+            ), isHelmTemplate: true)
     }
 
     /// A chart whose file is named on the command line or piped in.

@@ -14,8 +14,8 @@ struct MissingServers {
     func logExplanation() -> Bool {
         if !directory.unrendered.isEmpty {
             // There are usually many templates, and one command renders them all.
-            let templates = directory.unrendered.filter { $0.name.hasPrefix("template") }
-            let others = directory.unrendered.filter { !$0.name.hasPrefix("template") }
+            let templates = directory.unrendered.filter(\.isHelmTemplate)
+            let others = directory.unrendered.filter { !$0.isHelmTemplate }
             let reported = others.isEmpty ? Array(templates.prefix(1)) : others
             for input in reported { log.add(input.refusal) }
             return true
