@@ -147,9 +147,7 @@ package struct ChosenFix {
         if !undecided.isEmpty { clauses.append("the verdict is undecided for \(Phrase.list(undecided))") }
         clauses += (comparison.regressions + costs).filter { !(broken + undecided).contains($0.id) }.map(\.changeClause)
         clauses += (comparison.newFindings ?? []).filter { $0.severity != .note }.map {
-            let text: String = $0.headline ?? $0.finding
-            guard text.hasPrefix("it ") else { return "\($0.object): \(text)" }
-            return "\($0.object.replacing("node/", with: "worker ")) \(text.dropFirst(3))"
+            "\($0.object) has a new \($0.severity.rawValue) (\($0.headline ?? $0.finding))"
         }
         let sentences: [String?] = [
             clauses.isEmpty ? nil : "With the fix, \(clauses.joined(separator: "; ")).",
