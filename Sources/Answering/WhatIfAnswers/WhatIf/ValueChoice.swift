@@ -16,7 +16,7 @@ struct ValueChoice {
         var isUndecided: Bool { cluster.conditions.contains { $0.verdict == .undecided } }
         var costs: [DiffResult.Figure] { (cluster.figures ?? []).filter { cluster.standing(of: $0) == .cost } }
         var cost: Double { costs.map(\.magnitude).reduce(0, +) }
-        var gain: Double { (cluster.figures ?? []).filter { $0.verdict == .better }.map(\.magnitude).reduce(0, +) }
+        var gain: Double { (cluster.figures ?? []).map(\.gain).reduce(0, +) }
     }
 
     /// - Parameter isChoice: false for values of the workload or the environment, which only have a limit.

@@ -67,6 +67,18 @@ extension DiffResult.Figure {
         return abs(new - old) / max(abs(old), abs(new), .leastNormalMagnitude)
     }
 
+    /// Like `magnitude`, but 0 unless the figure gets better. The median may not show the gain: an event can also lose
+    /// its damage, its doubt or its slow runs.
+    package var gain: Double {
+        guard verdict == .better else { return 0 }
+        guard kind == .event else { return magnitude }
+        let isCured: Bool = before.harm != after.harm || before.isUndecided != after.isUndecided
+        return max(magnitude, isCured ? 1 : Self.leastVisibleChange)
+    }
+
+    /// Medians that are closer count as the same.
+    fileprivate static let leastVisibleChange: Double = 0.1
+
     /// The distance between the two values; 0 if a side has none.
     package var shift: Double {
         guard let old = before.value, let new = after.value else { return 0 }
@@ -120,7 +132,10 @@ extension [DiffResult.Cluster] {
     /// The downtimes of the event in question, or else of the one that changes most; nil if they fit no headline.
     private var largestChange: String? {
         let asked: [DiffResult.Figure] = flatMap(\.askedEvents)
-        let events = (asked.isEmpty ? flatMap { $0.figures ?? [] } : asked).filter { $0.kind == .event && $0.differs }
+        let visible: [DiffResult.Figure] = flatMap { $0.figures ?? [] }.filter {
+            $0.magnitude >= DiffResult.Figure.leastVisibleChange
+        }
+        let events = (asked.isEmpty ? visible : asked).filter { $0.kind == .event && $0.differs }
         guard count <= 3, let event = events.max(by: { $0.shift < $1.shift }), let today = event.before.value else {
             return nil
         }

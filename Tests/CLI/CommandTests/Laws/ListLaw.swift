@@ -17,6 +17,13 @@ struct ListLaw {
         let isAdvice: Bool = Self.forms.contains { advice.contains($0) }
         session.tally.expect(isAdvice && screen.mentions(advice), .fixIsHonest, "the list ends with \"\(advice)\"")
         checkSubject(sides)
+        if advice.hasPrefix("Keep today's value") {
+            let gains: [String] = sides.filter { side in
+                side.eventRows.contains { $0.verdict == .better }
+                    && side.conditions.allSatisfy { $0.verdict == .passed }
+            }.compactMap(\.alternative?.label)
+            session.tally.expect(gains.isEmpty, .fixIsHonest, "today's value is kept, but \(gains) only gain")
+        }
         for side in sides {
             guard let value = side.alternative, Self.favours(value.shortLabel, in: advice) else { continue }
             var worse: Set<String> = side.worseEvents
