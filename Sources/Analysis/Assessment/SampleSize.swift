@@ -19,6 +19,10 @@ package struct SampleSize: Sendable {
     package static let leastForAdvice: Int = 12
     private static let minServersOfLargeCluster: Int = 25
 
+    /// Whether failures that any restart can have, on one side of a comparison only, may be chance. Three of them fall on
+    /// the same side one time in four.
+    package static func mayBeChance(failures: Int, of runs: Int) -> Bool { failures <= 3 && 2 * failures < runs }
+
     package var isLarge: Bool { servers >= Self.minServersOfLargeCluster }
     package var isHuge: Bool { servers > 120 }
 
@@ -30,7 +34,7 @@ package struct SampleSize: Sendable {
         return servers <= 12 ? .small : .medium
     }
 
-    /// The default maximum of runs per fault. A median has a confidence interval only with six runs or more.
+    /// The default maximum of runs per fault.
     package var runCount: Int {
         if isHuge { return 3 }
         guard isLarge else { return Self.usual }
@@ -83,6 +87,10 @@ package struct SampleSize: Sendable {
         case .huge: 2
         }
     }
+
+    /// A difference that rests on fewer runs is confirmed with `comparisons` runs. A median has a confidence interval
+    /// only from six runs, but a run of a huge cluster is too slow to repeat.
+    package var leastToCompare: Int { isHuge ? 1 : min(6, comparisons) }
 
     /// Runs with which a candidate of a plan is screened. In a large cluster, a restart of every server takes as long
     /// to simulate as twenty other faults.

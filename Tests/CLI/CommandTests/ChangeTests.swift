@@ -20,7 +20,7 @@ struct ChangeTests {
         }
 
         func diff(_ options: String = "--fail-on worse", new: String = "pr.yaml") throws -> Tool.Result {
-            try run("diff main.yaml \(new) --on dump.yaml --on nodes.txt --runs 1 --seed 2 --quiet \(options)")
+            try run("diff main.yaml \(new) --on dump.yaml --on nodes.txt --runs 1 --quiet \(options)")
         }
 
         func run(_ arguments: String) throws -> Tool.Result {
@@ -126,6 +126,17 @@ struct ChangeTests {
         #expect(try cluster.diff("--patch safe").status == 0)
         let result = try cluster.diff(new: "safe")
         #expect(result.status == 0, "\(result)")
+    }
+
+    @Test("A difference in a single run is confirmed before it counts", arguments: 2...5)
+    func singleRun(seed: Int) throws {
+        let harmless = try Cluster(edit: Self.patchRelease)
+        #expect(try harmless.diff("--patch safe").status == 0)
+        let plan = try harmless.diff("--fail-on worse --seed \(seed)", new: "safe")
+        #expect(plan.status == 0, "\(plan)")
+        let slower = try Cluster(["cluster-node-timeout 5000"], edit: ["timeout 5000": "timeout 15000"])
+        let result = try slower.diff("--fail-on worse --accept rollout --seed \(seed) -o markdown")
+        #expect(result.status == 2 && result.output.contains("worst of 12"), "\(result)")
     }
 
     @Test("Events that are only undecided are not called worse, and get no plan")

@@ -57,6 +57,23 @@ struct DiagnosisTests {
         }
     }
 
+    @Test func aChanceFailureOfTodayHidesNoGain() throws {
+        func overview(_ timeout: String) throws -> ClusterOverview {
+            let words: [String] = ["--no-advice", "--runs", "12", "--set", "timeout=\(timeout)", "-o", "json"]
+            let output: String = try Tool.run([Tool.twoNodes] + words).output
+            return try #require(try SavedResult(output).file.result as? OverviewResult).clusters[0]
+        }
+        var slow: ClusterOverview = try overview("15s")
+        let quick: ClusterOverview = try overview("2s")
+        let freeze: Int = try #require(slow.events.firstIndex { $0.id == "freeze-master" })
+        slow.events[freeze].status = .down
+        slow.events[freeze].diagnosis?.cause = "oldMasterAddress"
+        slow.events[freeze].survived.count -= 1
+        #expect(
+            OverviewDifference(from: slow, to: quick).changes.first { $0.id == "freeze-master" }?.verdict == .better)
+        #expect(OverviewDifference(from: quick, to: slow).changes.first { $0.id == "freeze-master" }?.verdict == .worse)
+    }
+
     @Test func theStagesAddUpToTheDowntime() throws {
         let result: [String: Any] = try Tool.run("run", Tool.twoNodes, "rolling-restart", "--runs", "1", "-o", "json")
             .object()

@@ -13,29 +13,6 @@ import Survival
 import SystemModel
 import Wording
 
-/// One version of one cluster.
-struct DiffSide {
-    var overview: ClusterOverview
-    /// Nil for a saved overview.
-    var loaded: LoadedModel?
-    /// Nil for a saved overview, which has only a summary of the year.
-    var year: YearForecast?
-    /// Findings besides those of the model.
-    var findings: [Finding] = []
-    var limits: [LimitForecast] = []
-    var doubt: LimitDoubt?
-    /// The result of `--fail-on clients:LIMIT`, if it was given.
-    var clientCondition: OverviewResult.Condition?
-}
-
-extension DiffSide {
-    init(_ report: OverviewReport) {
-        self.init(overview: report.overview, loaded: report.loaded, year: report.year, limits: report.limits)
-        clientCondition = report.clientCondition
-        doubt = report.doubt
-    }
-}
-
 /// The differences between two versions of a cluster: in events, in findings and over a year.
 ///
 /// The initialiser compares the two end states. The caller then adds the changed fields and the rollout that leads from

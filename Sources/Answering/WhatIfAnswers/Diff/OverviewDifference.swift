@@ -128,9 +128,8 @@ package struct OverviewDifference {
             undecided: new.isUndecided)
         if new.status == .down, old.status != .down, !failsByChance(new, unlike: old) { change.becomesDown = true }
         let isAsQuick = new.ends == old.ends && !isSlower(new, than: old)
-        if isWorse, old.verdict.verdict == .survives, new.verdict.verdict == .undecided, isAsQuick {
-            change.becomesUndecided = true
-        }
+        let outcomes: [VerdictValue.Outcome?] = [old, new].map(\.withoutRareFailureIfFull.verdict.verdict)
+        if isWorse, outcomes == [.survives, .undecided], isAsQuick { change.becomesUndecided = true }
         return change
     }
 
@@ -143,6 +142,18 @@ package struct OverviewDifference {
             }
         }
         return isSuspect || Self(from: old, to: new).changes.contains { $0.verdict == .worse }
+    }
+
+    /// The IDs of the events that differ, but in fewer than `runs` runs, so that it may be chance.
+    static func doubtfulEvents(from old: ClusterOverview, to new: ClusterOverview, runs: Int) -> [String] {
+        new.events.map(\.id).distinct.filter { id in
+            guard let before = old.events.first(where: { $0.id == id }),
+                let after = new.events.first(where: { $0.id == id }),
+                min(before.downtime.count, after.downtime.count) < runs
+            else { return false }
+            return failsByChance(after, unlike: before) || failsByChance(before, unlike: after)
+                || isWorse(after, than: before, countsLostKeys: new.acceptedLostKeys == nil) != nil
+        }
     }
 
     /// Whether twice the difference of the medians would be a regression, whatever their intervals are.
@@ -193,14 +204,13 @@ package struct OverviewDifference {
             than: SampledFigure(before, scale: 1e-3), as: .downtime(of: nil, limit: 0))
     }
 
-    /// Any restart can leave a replica at its master's old address. Up to three such runs against none don't show that
-    /// the change is the cause: by chance alone, three fall on the same side one time in four.
+    /// Any restart can leave a replica at its master's old address. A few such runs against none don't show that the
+    /// change is the cause.
     private static func failsByChance(_ event: Event, unlike other: Event) -> Bool {
         let failures: Int = event.downtime.count - event.survived.count
         return event.diagnosis?.cause == Absence.Reason.oldMasterAddress.rawValue && event.status == .down
-            && other.status != .down
-            && other.verdict.verdict != .fails && event.downtime.unended == 0 && failures <= 3
-            && 4 * failures <= event.downtime.count
+            && other.status != .down && other.verdict.verdict != .fails && event.downtime.unended == 0
+            && SampleSize.mayBeChance(failures: failures, of: event.downtime.count)
     }
 
     static func beginsToLoseKeys(_ new: ClusterOverview.Event, unlike old: ClusterOverview.Event) -> Bool {
@@ -216,6 +226,7 @@ package struct OverviewDifference {
     /// True if `new` is worse, and false if it is better. Nil if the verdict is the same, and the downtime differs only
     /// by chance or very little. The criteria are tried in order of importance.
     private static func isWorse(_ new: Event, than old: Event, countsLostKeys: Bool) -> Bool? {
+        let (new, old): (Event, Event) = (new.withoutRareFailureIfFull, old.withoutRareFailureIfFull)
         func statusSeverity(_ event: Event) -> Int {
             // Role drift is compared separately, by `newDrift`.
             var status = event.status
@@ -230,8 +241,11 @@ package struct OverviewDifference {
             // "Close to the limit" counts as OK, because a single slow run can make that difference.
             return ClusterOverview.Status.allCases.firstIndex(of: status == .close ? .ok : status) ?? 0
         }
-        if failsByChance(new, unlike: old) || failsByChance(old, unlike: new) {
-            return isSlower(new, than: old) ? true : nil
+        // A failure that may be chance is not blamed on the change, but it rules out an improvement.
+        if failsByChance(new, unlike: old) { return isSlower(new, than: old) ? true : nil }
+        if failsByChance(old, unlike: new) {
+            if isSlower(new, than: old) { return true }
+            return isSlower(old, than: new) && !tradesTailForMedian(new, comparedWith: old) ? false : nil
         }
         if (old.status == .down) != (new.status == .down) { return new.status == .down }
         // More evidence for the same outage is no regression.
@@ -273,6 +287,17 @@ package struct OverviewDifference {
         }
         if event.verdict.verdict == .undecided { text += "; undecided" }
         return text
+    }
+}
+
+extension ClusterOverview.Event {
+    /// The event as another seed could have shown it, if only a rare failure with a full dataset leaves it undecided.
+    fileprivate var withoutRareFailureIfFull: Self {
+        guard diagnosis?.isRareIfFull == true, verdict.needs == [MissingEvidence.dataset.rawValue] else { return self }
+        var event: Self = self
+        event.verdict = VerdictValue(verdict: .survives)
+        if status == .unknown { event.status = .ok }
+        return event
     }
 }
 

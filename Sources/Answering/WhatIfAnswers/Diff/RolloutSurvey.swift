@@ -104,8 +104,10 @@ struct RolloutSurvey {
     private func compare(_ versions: EndStates, _ study: MergeStudy?, _ fields: FieldAccount, sets: [String]?) throws
         -> (cluster: DiffResult.Cluster, before: OverviewReport, after: OverviewReport)
     {
-        func report(_ paths: [String], _ loaded: LoadedModel) throws -> OverviewReport {
-            try DiffSurvey.complete(survey.overviewSurvey(of: change.live + paths).report(of: loaded, sets: sets))
+        func simulate(_ paths: [String], _ loaded: LoadedModel) throws -> (report: OverviewReport, side: DiffSide) {
+            let overview: OverviewSurvey = survey.overviewSurvey(of: change.live + paths)
+            let report: OverviewReport = try DiffSurvey.complete(overview.report(of: loaded, sets: sets))
+            return (report, DiffSide(report, of: overview, sets: sets))
         }
         let effort = survey.options.effort()
         let planned = try plan.flatMap { plan in try study.map { try SafeChange(plan, for: $0, effort) } }
@@ -114,9 +116,9 @@ struct RolloutSurvey {
         let rollout = Rollout(of: versions.new, restarting: restarts)
         // The same restart without the change.
         let baseline = rollout.flatMap { _ in Rollout(of: versions.old, restarting: restarts) }
-        let before = try report(change.old, baseline?.after ?? versions.old)
-        let after = try report(change.new, planned?.end ?? rollout?.after ?? versions.new)
-        var sides = (old: DiffSide(before), new: DiffSide(after))
+        let before = try simulate(change.old, baseline?.after ?? versions.old)
+        let after = try simulate(change.new, planned?.end ?? rollout?.after ?? versions.new)
+        var sides = try DiffSide.confirmed(before.side, after.side)
         sides.old.findings = baseline?.findings ?? []
         sides.new.findings = rollout?.findings ?? []
         var diff = ClusterDiff(from: sides.old, to: sides.new, gate: survey.gate)
@@ -132,7 +134,7 @@ struct RolloutSurvey {
         } else {
             try diff.addMerge(study, fields, effort)
         }
-        return (diff.result, before, after)
+        return (diff.result, before.report, after.report)
     }
 
     /// Adds notes on how the two sides were derived, and on objects that the change may delete.

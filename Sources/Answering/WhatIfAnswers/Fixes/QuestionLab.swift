@@ -153,8 +153,9 @@ package final class QuestionLab: FixLab {
             baselines[1] = try allEvents(of: repaired, asked.assessment(of: repaired))
         }
         if let today = today(ifRestoredBy: cluster) { baselines = [today] }
-        let comparisons: [DiffResult.Cluster] = baselines.compactMap(\.self).map {
-            ClusterDiff(from: $0.diffSide, to: fixed.diffSide, gate: asked.gate).result
+        let comparisons: [DiffResult.Cluster] = try baselines.compactMap(\.self).map { baseline throws(Interrupted) in
+            let sides = try DiffSide.confirmed(baseline.diffSide, fixed.diffSide)
+            return ClusterDiff(from: sides.old, to: sides.new, gate: asked.gate).result
         }
         var comparison: DiffResult.Cluster = comparisons[0]
         let known: [String] = (comparison.regressions + (change?.comparison.regressions ?? [])).map(\.id)

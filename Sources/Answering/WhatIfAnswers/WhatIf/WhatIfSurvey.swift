@@ -131,9 +131,11 @@ package struct WhatIfSurvey {
         let mayRegress: Bool = results.dropFirst().contains {
             OverviewDifference.mayRegress(from: results[0].diffSide.overview, to: $0.diffSide.overview)
         }
-        if firstRuns != nil, mayRegress {
+        let doubtful = Set(results.dropFirst().flatMap { $0.doubtfulKinds(comparedWith: results[0]) })
+        if (firstRuns != nil && mayRegress) || !doubtful.isEmpty {
             for index in all.indices {
-                all[index].firstRuns = FirstRuns(assessment: results[index].report.study.assessment)
+                let assessment: Assessment = results[index].report.study.assessment
+                all[index].firstRuns = FirstRuns(assessment: assessment, confirming: doubtful)
             }
             results = try simulateAll()
         }

@@ -142,7 +142,7 @@ struct WhatIfAnswer {
         }
         guard before.kind == .downtime else { return "Today \(event.id) fails: \(before.brief)." }
         let after: Diagnosis = event.after.diagnosis ?? before
-        if let risk = before.ifFull, after.ifFull == nil, event.before.brief == nil {
+        if let risk = before.ifFull, after.ifFull == nil, before.isRareIfFull != true, event.before.brief == nil {
             return "Today \(event.id) is undecided: \(risk)."
         }
         if before.cause == after.cause, before.isOutdone(by: after), !before.stages.isEmpty { return nil }

@@ -130,14 +130,26 @@ struct AnswerLawTests {
         #expect(try session.whatIf(["rejoin"]).result.clusters[0].worseEvents.isEmpty)
     }
 
-    /// With this cluster's median downtime unchanged, a full server comes back in one version but not in the other.
-    @Test func aGainThatTheMedianHidesIsShown() throws {
+    /// The median downtime stays the same, but only today's probe keeps killing a full server while it loads its data.
+    @Test(arguments: 1...3) func aGainThatTheMedianHidesIsShown(seed: Int) throws {
         var random = RandomStream(key: 9077)
         let session = try LawSession(.drawn(from: &random), seed: 9077, tally: LawTally())
-        session.check(LawQuestion(changes: ["grace-period=5s,60s"]))
-        #expect(session.tally.breaches.isEmpty)
-        let screen = LawScreen(try session.whatIf(["grace-period=5s,60s", "--seed", "3"]))
-        #expect(screen.mentions("Why Today upgrade-workers is undecided: with as much data as fits"))
+        let today: String = "--set liveness=pong --set demand.server.loadRate=2MB/s --seed \(seed)"
+        let screen = LawScreen(try session.whatIf(["liveness=tcp,ping"] + today.spacedWords))
+        #expect(screen.mentions("is undecided: with as much data as fits, the liveness probe keeps killing"))
+        #expect(screen.mentions("Choose liveness=tcp") && !screen.mentions("stops writes for"), "\(screen.lines)")
+    }
+
+    /// With full servers, an upgrade of this cluster rarely leaves a replica at an old address. The seed decides which
+    /// side has such a run.
+    @Test(arguments: 1...4) func aRareFailureOfFullServersIsNoChange(seed: Int) throws {
+        var random = RandomStream(key: 9077)
+        let session = try LawSession(.drawn(from: &random), seed: 9077, tally: LawTally())
+        let answer = try session.whatIf(["grace-period=60s", "upgrade-workers", "--seed", "\(seed)"])
+        let row: DiffResult.Figure = try #require(answer.result.clusters[0].askedEvent)
+        #expect(row.verdict == nil, "\(row.before.text) to \(row.after.text)")
+        let rareSides: Int = [row.before, row.after].count { $0.diagnosis?.isRareIfFull == true }
+        if [1, 3].contains(seed) { #expect(rareSides == 1) }
     }
 
     @Test func aHarmfulChoiceFromAListIsFound() throws {
