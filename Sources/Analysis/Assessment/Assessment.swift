@@ -24,7 +24,6 @@ package final class Assessment: Sendable {
     /// Stores borrowed from other models, for the kinds of fault that behave the same in both models.
     private let sharedStores: [FaultKind: RunStore]
     private let kindsThatStopEarly: Set<FaultKind>
-    private let kindsToConfirm: Set<FaultKind>
     private let cachedClasses = Memo<FaultKind, [FaultClass]>()
     private let cachedOverload = Once<Overload?>()
     let knownCeiling = Once<WorkloadCeiling?>()
@@ -35,13 +34,11 @@ package final class Assessment: Sendable {
     ///   - others: assessments whose runs are reused, by kind of fault. Each must have the same servers, and behave
     ///     the same under that kind of fault.
     ///   - stoppingEarly: the kinds of fault that get only `SampleSize.pairedRuns`; see `comparesClearly`.
-    ///   - confirming: the kinds of fault that get at least `SampleSize.comparisons`, however few runs were asked for.
     package init(
         _ state: ClusterState, _ effort: Effort, sharingRunsWith others: [FaultKind: Assessment] = [:],
-        stoppingEarly: Set<FaultKind> = [], confirming: Set<FaultKind> = []
+        stoppingEarly: Set<FaultKind> = []
     ) {
         kindsThatStopEarly = stoppingEarly
-        kindsToConfirm = confirming
         self.state = state
         self.effort = effort
         ownStore = RunStore(state.model, effort)
@@ -59,7 +56,7 @@ package final class Assessment: Sendable {
         // The facts that the user has vouched for also apply to the changed model.
         let declared = changed.vouching(for: model.evidence.vouched, acceptingLostKeys: model.evidence.acceptsLostKeys)
         let state = ClusterState(declared, isStrict: state.isStrict)
-        return Assessment(state, effort, sharingRunsWith: others, confirming: kindsToConfirm)
+        return Assessment(state, effort, sharingRunsWith: others)
     }
 
     func store(of kind: FaultKind) -> RunStore { sharedStores[kind] ?? ownStore }
@@ -177,8 +174,7 @@ package final class Assessment: Sendable {
         let maxCount = maxRuns(of: faultClass, wanted: wanted)
         // A gate may have made more runs, and the screen should not contradict it.
         let gateCount = judgedRuns.withLock { $0[kind]?[faultClass.simulated] } ?? 0
-        let confirmingCount: Int = kindsToConfirm.contains(kind) ? size.comparisons : 0
-        let minCount = max(gateCount, confirmingCount, effort.isFixed ? maxCount : runsToCover(of: faultClass))
+        let minCount = max(gateCount, effort.isFixed ? maxCount : runsToCover(of: faultClass))
         var runs = try faultRuns(of: faultClass, count: max(minCount, min(maxCount, 2 * size.pilotRuns)))
         if isCertainFailure(faultClass, runs) { return runs }
         runs = try faultRuns(of: faultClass, count: max(minCount, min(maxCount, size.minRuns)))
@@ -225,8 +221,7 @@ package final class Assessment: Sendable {
 
     /// Like `separate`. If the size of the dataset is unknown, each harmless result is also simulated with the largest
     /// dataset that fits, and becomes undecided if it fails then.
-    private func separateWithFullest(_ faultClass: FaultClass, _ runs: [FaultRun]) throws(Interrupted) -> [FaultResult]
-    {
+    func separateWithFullest(_ faultClass: FaultClass, _ runs: [FaultRun]) throws(Interrupted) -> [FaultResult] {
         var results = separate(faultClass, runs)
         guard overload == nil else { return results }
         for (index, result) in results.enumerated() where result.verdict.harm == nil {
@@ -235,8 +230,7 @@ package final class Assessment: Sendable {
                 let undecided = FaultResult(result.faults, verdict(of: result.faults, .failsIfFull), result.runs)
             else { continue }
             results[index] = undecided
-            results[index].failureIfFull = failure.run
-            results[index].isFailureIfFullRare = failure.isRare
+            results[index].failureIfFull = failure
         }
         return results
     }

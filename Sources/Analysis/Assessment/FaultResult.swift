@@ -16,8 +16,6 @@ package struct FaultResult: Sendable {
     package let aftermath: Aftermath
     /// The worst run with as much data as fits, if the size is unknown and such a run changes the verdict.
     package internal(set) var failureIfFull: FaultRun?
-    /// Few runs with that much data fail, and another sample could easily have had none.
-    package internal(set) var isFailureIfFullRare: Bool = false
     /// Some runs were added because they end badly, so `runs` overstates how often that happens.
     package internal(set) var hasChosenRuns: Bool = false
 

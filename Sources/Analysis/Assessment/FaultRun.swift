@@ -67,13 +67,6 @@ package struct FaultRun: Sendable {
 
     package var isRecovered: Bool { outcome.recovered && isDone && unstartable.isEmpty }
 
-    /// Its only harm is a replica that stays at its master's old address, which any restart can cause by chance.
-    var failsByChance: Bool {
-        let stuck: [Absence] = outcome.absences(.stuck)
-        return harm == .noRecovery && outcome.servesAgain && unstartable.isEmpty && !stuck.isEmpty
-            && stuck.allSatisfy { $0.reason == .oldMasterAddress }
-    }
-
     package var hangs: Bool { !isDone && !isUnfinished }
 
     /// Nil only if all slots accept writes, each shard has its keys, and no server is stuck.

@@ -42,32 +42,20 @@ struct LoadTest {
 
     /// A run that does harm, or else one that is too slow; nil if all pass.
     func failure(in runs: [FaultRun]) -> FaultRun? {
-        let failed: [FaultRun] = failures(in: runs)
+        let failed = runs.filter { faults.contains($0.fault) && fails($0) }
         return failed.first { $0.harm != nil } ?? failed.first
     }
-
-    /// Whether runs fail, but so few, and in such a way, that another sample could easily have passed.
-    func failsByChance(in runs: [FaultRun]) -> Bool {
-        let failed: [FaultRun] = failures(in: runs)
-        return !failed.isEmpty && failed.allSatisfy(\.failsByChance)
-            && SampleSize.mayBeChance(failures: failed.count, of: runs.count)
-    }
-
-    private func failures(in runs: [FaultRun]) -> [FaultRun] { runs.filter { faults.contains($0.fault) && fails($0) } }
 }
 
 extension Assessment {
     /// A run that fails with as much data as fits; nil if there is none, or if the size is known or has no bound.
-    func failureIfFull(_ faults: FaultClass, _ test: LoadTest, runs count: Int) throws(Interrupted)
-        -> (run: FaultRun, isRare: Bool)?
-    {
+    func failureIfFull(_ faults: FaultClass, _ test: LoadTest, runs: Int) throws(Interrupted) -> FaultRun? {
         guard let fullest = store(of: faults.simulated[0].kind).fullest else { return nil }
-        var runs: [FaultRun] = try fullest.runs(of: faults.simulated, count: 1)
-        // If the first run fails for a lasting reason, the others need not be simulated.
-        if test.failure(in: runs)?.failsByChance != false {
-            runs = try fullest.runs(of: faults.simulated, count: count)
+        // If the first run fails already, the others need not be simulated.
+        for count in [1, runs] {
+            if let failure = test.failure(in: try fullest.runs(of: faults.simulated, count: count)) { return failure }
         }
-        return test.failure(in: runs).map { ($0, test.failsByChance(in: runs)) }
+        return nil
     }
 }
 

@@ -68,7 +68,7 @@ extension Assessment {
         let (runs, sampledResult) = try sample(faults, limit: limit, isThorough: isThorough, maxRuns: maxRuns)
         judgedRuns.withLock { $0[kind, default: [:]].merge([faults.simulated: runs.count], uniquingKeysWith: max) }
         var reportedFaults = faults.members
-        var failureWithFullDataset: (run: FaultRun, isRare: Bool)?
+        var failureWithFullDataset: FaultRun?
         if sampledResult != .passed {
             reportedFaults = separate(faults, runs).worst?.faults ?? faults.members
         } else if overload == nil {
@@ -77,8 +77,7 @@ extension Assessment {
         }
         let simulated = failureWithFullDataset == nil ? sampledResult : .failsIfFull
         var result = FaultResult(reportedFaults, verdict(of: faults.members, simulated), runs)
-        result?.failureIfFull = failureWithFullDataset?.run
-        result?.isFailureIfFullRare = failureWithFullDataset?.isRare == true
+        result?.failureIfFull = failureWithFullDataset
         return result
     }
 

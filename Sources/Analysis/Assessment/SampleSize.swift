@@ -17,11 +17,9 @@ package struct SampleSize: Sendable {
     static let pairedRuns: Int = 16
     /// Fewer runs can't distinguish always from never, or one second from ten.
     package static let leastForAdvice: Int = 12
+    /// A median has a confidence interval only with this many runs or more.
+    package static let leastToCompare: Int = 6
     private static let minServersOfLargeCluster: Int = 25
-
-    /// Whether failures that any restart can have, on one side of a comparison only, may be chance. Three of them fall on
-    /// the same side one time in four.
-    package static func mayBeChance(failures: Int, of runs: Int) -> Bool { failures <= 3 && 2 * failures < runs }
 
     package var isLarge: Bool { servers >= Self.minServersOfLargeCluster }
     package var isHuge: Bool { servers > 120 }
@@ -88,9 +86,11 @@ package struct SampleSize: Sendable {
         }
     }
 
-    /// A difference that rests on fewer runs is confirmed with `comparisons` runs. A median has a confidence interval
-    /// only from six runs, but a run of a huge cluster is too slow to repeat.
-    package var leastToCompare: Int { isHuge ? 1 : min(6, comparisons) }
+    /// Runs per side after which a failure that both sides have is compared; see `ChanceFailure`.
+    var runsToCompareFailures: Int { 4 * comparisons }
+
+    /// The most runs per side in which a failure of the other side is sought.
+    var runsToFindFailure: Int { isLarge ? runsToCompareFailures : 4 * runsToCompareFailures }
 
     /// Runs with which a candidate of a plan is screened. In a large cluster, a restart of every server takes as long
     /// to simulate as twenty other faults.

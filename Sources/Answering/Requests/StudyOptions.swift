@@ -13,6 +13,8 @@ package struct StudyOptions: Sendable {
     package let pool: SimulationPool
     /// False for a study that runs beside another, which shows the progress of both.
     package var showsProgress: Bool = true
+    /// The results will be compared with those of another version of the cluster.
+    package var isComparison: Bool = false
     private var defaultRuns = SampleSize.usual
 
     package init(_ input: ClusterInput, runs: Int? = nil, seed: Int = 1, threads: Int = 1) {
@@ -35,11 +37,22 @@ package struct StudyOptions: Sendable {
     package var progressHost: any StudyHost { showsProgress ? host : SilentHost() }
     package var shouldStop: @Sendable () -> Bool { { [host] in host.isInterrupted } }
 
-    /// The same options, with the default number of runs for a cluster of this size.
+    /// The same options, with the default number of runs for a cluster of this size. A comparison gets enough runs to
+    /// tell a change from chance, except in a large cluster, where the user may need to save the time.
     package func withDefaultRuns(to model: SystemModel) -> Self {
         var options = self
-        options.defaultRuns = SampleSize(model).runCount
+        let size = SampleSize(model)
+        options.defaultRuns = size.runCount
+        if isComparison, !size.isLarge {
+            options.requestedRuns = requestedRuns.map { max($0, SampleSize.leastToCompare) }
+        }
         return options
+    }
+
+    /// Tells the user if a comparison has made more runs than they asked for.
+    package func reportRaisedRuns(to count: Int) {
+        guard let requestedRuns, requestedRuns < count, count == SampleSize.leastToCompare else { return }
+        host.report("note: --runs \(requestedRuns) is raised to \(count): fewer runs can't tell a change from chance")
     }
 
     /// For simulations that show no progress.

@@ -128,15 +128,12 @@ struct ChangeTests {
         #expect(result.status == 0, "\(result)")
     }
 
-    @Test("A difference in a single run is confirmed before it counts", arguments: 2...5)
+    @Test("A comparison takes enough runs to tell a change from chance", arguments: 2...3)
     func singleRun(seed: Int) throws {
         let harmless = try Cluster(edit: Self.patchRelease)
         #expect(try harmless.diff("--patch safe").status == 0)
         let plan = try harmless.diff("--fail-on worse --seed \(seed)", new: "safe")
-        #expect(plan.status == 0, "\(plan)")
-        let slower = try Cluster(["cluster-node-timeout 5000"], edit: ["timeout 5000": "timeout 15000"])
-        let result = try slower.diff("--fail-on worse --accept rollout --seed \(seed) -o markdown")
-        #expect(result.status == 2 && result.output.contains("worst of 12"), "\(result)")
+        #expect(plan.status == 0 && plan.errors.contains("--runs 1 is raised to 6"), "\(plan)")
     }
 
     @Test("Events that are only undecided are not called worse, and get no plan")

@@ -4,7 +4,6 @@ import Results
 import ScratchModels
 import TestTraits
 import Testing
-import WhatIfAnswers
 
 @Suite("The cause of an event, and its fix", .slow)
 struct DiagnosisTests {
@@ -40,38 +39,6 @@ struct DiagnosisTests {
     func answersNameTheCause(question: String, parts: [String]) throws {
         let output: String = try ask("what-if", Tool.twoNodes, question).output
         for part in parts { #expect(output.contains(part), "\(output)") }
-    }
-
-    @Test func onlyAFewRunsAtAnOldAddressCountAsChance() throws {
-        let output: String = try Tool.run(Tool.twoNodes, "--no-advice", "--runs", "12", "-o", "json").output
-        let old: ClusterOverview = try #require(try SavedResult(output).file.result as? OverviewResult).clusters[0]
-        let drain: Int = try #require(old.events.firstIndex { $0.id == "drain" && $0.status == .warn })
-        for (cause, failures, isWorse) in [
-            ("oldMasterAddress", 3, false), ("oldMasterAddress", 4, true), ("newNodeID", 1, true),
-        ] {
-            var new: ClusterOverview = old
-            new.events[drain].status = .down
-            new.events[drain].diagnosis?.cause = cause
-            new.events[drain].survived.count = old.events[drain].downtime.count - failures
-            #expect(OverviewDifference(from: old, to: new).changes.isEmpty != isWorse, "\(cause) in \(failures) runs")
-        }
-    }
-
-    @Test func aChanceFailureOfTodayHidesNoGain() throws {
-        func overview(_ timeout: String) throws -> ClusterOverview {
-            let words: [String] = ["--no-advice", "--runs", "12", "--set", "timeout=\(timeout)", "-o", "json"]
-            let output: String = try Tool.run([Tool.twoNodes] + words).output
-            return try #require(try SavedResult(output).file.result as? OverviewResult).clusters[0]
-        }
-        var slow: ClusterOverview = try overview("15s")
-        let quick: ClusterOverview = try overview("2s")
-        let freeze: Int = try #require(slow.events.firstIndex { $0.id == "freeze-master" })
-        slow.events[freeze].status = .down
-        slow.events[freeze].diagnosis?.cause = "oldMasterAddress"
-        slow.events[freeze].survived.count -= 1
-        #expect(
-            OverviewDifference(from: slow, to: quick).changes.first { $0.id == "freeze-master" }?.verdict == .better)
-        #expect(OverviewDifference(from: quick, to: slow).changes.first { $0.id == "freeze-master" }?.verdict == .worse)
     }
 
     @Test func theStagesAddUpToTheDowntime() throws {

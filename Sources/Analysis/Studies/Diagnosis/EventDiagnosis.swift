@@ -28,8 +28,6 @@ package struct EventDiagnosis {
     package private(set) var remains: Cause?
     /// The cause of a worse result with as much data as fits, if the size of the dataset is unknown.
     package private(set) var ifFull: Cause?
-    /// See `FaultResult.isFailureIfFullRare`.
-    package private(set) var isRareIfFull: Bool = false
     /// A run that shows the cause.
     package private(set) var example: FaultRun
 
@@ -69,7 +67,6 @@ package struct EventDiagnosis {
         }
         if let run = result.failureIfFull, let fullest = state.model.fullest {
             ifFull = Self(of: run, in: fullest).cause
-            isRareIfFull = result.isFailureIfFullRare
         }
     }
 

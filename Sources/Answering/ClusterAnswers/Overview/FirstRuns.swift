@@ -4,24 +4,17 @@ import Requests
 import Studies
 package import Survival
 
-/// The first runs of each event on one side of a comparison, from which its overview continues.
+/// The first runs of each event on one side of a `what-if`, from which its overview continues.
 package struct FirstRuns: Sendable {
     /// An overview may go on to refine a median to 5 %, which a comparison does not need.
     private static let maxRuns: Int = 48
 
     private let assessment: Assessment
     /// The events that need no more runs, because they compare clearly with every alternative.
-    /// Nil if every event gets as many runs as in an overview.
-    private var clearKinds: Set<FaultKind>?
-    /// The events that get more runs than an overview gives them, because the sides may differ only by chance.
-    private var doubtfulKinds: Set<FaultKind> = []
+    private let clearKinds: Set<FaultKind>?
 
-    package init(assessment: Assessment, confirming doubtfulKinds: Set<FaultKind> = []) {
-        self.assessment = assessment
-        self.doubtfulKinds = doubtfulKinds
-    }
-
-    private init(assessment: Assessment, clearKinds: Set<FaultKind>) {
+    /// - Parameter clearKinds: nil if every event gets as many runs as in an overview.
+    package init(assessment: Assessment, clearKinds: Set<FaultKind>? = nil) {
         self.assessment = assessment
         self.clearKinds = clearKinds
     }
@@ -48,9 +41,7 @@ package struct FirstRuns: Sendable {
     /// An assessment that reuses these runs, and adds more for the events that are not clear.
     package func continued(with effort: Effort) -> Assessment {
         let shared = Dictionary(uniqueKeysWithValues: FaultKind.allCases.map { ($0, assessment) })
-        guard let clearKinds else {
-            return Assessment(assessment.state, effort, sharingRunsWith: shared, confirming: doubtfulKinds)
-        }
+        guard let clearKinds else { return Assessment(assessment.state, effort, sharingRunsWith: shared) }
         return Assessment(
             assessment.state, effort.limited(to: Self.maxRuns), sharingRunsWith: shared, stoppingEarly: clearKinds)
     }

@@ -36,10 +36,7 @@ extension Diagnosis {
         if noFailover != nil, found.isFailoverLate { isFailoverLate = true }
         remains = found.remains?.text
         estimate = found.downtime?.estimate
-        ifFull = found.ifFull.map {
-            "\(found.isRareIfFull ? "in a few runs " : "")with as much data as fits, \($0.text)"
-        }
-        if found.isRareIfFull { isRareIfFull = true }
+        ifFull = found.ifFull.map { "with as much data as fits, \($0.text)" }
         if found.cause.id == .absence(.diskFull) { repair = found.cause.id.repair }
         guard kind == .failure else { return }
         downtime = found.usualDowntime

@@ -41,15 +41,18 @@ struct ClusterDiff {
     private var year: [DiffResult.YearFigure]
 
     /// - Parameter asked: the IDs of the events that the user has named.
-    init(from old: DiffSide, to new: DiffSide, gate: DiffGate, asked: [String] = []) {
+    init(from old: DiffSide, to new: DiffSide, gate: DiffGate, asked: [String] = []) throws(Interrupted) {
         self.gate = gate
         sizes = DiffResult.Size.all(from: old, to: new)
         name = new.overview.name
         clientsAfter = new.clientCondition
         clientsAfter?.id = Self.clientsAfterID
+        let chanceFailures: [String: ChanceFailure] = try new.chanceFailures(comparedWith: old)
         events = OverviewDifference(
-            from: old.overview.comparable(with: new.overview), to: new.overview.comparable(with: old.overview))
+            from: old.overview.comparable(with: new.overview), to: new.overview.comparable(with: old.overview),
+            chanceFailures: chanceFailures)
         changes = events.changes
+        notes = chanceFailures.sorted { $0.key < $1.key }.map { $0.value.sentence(about: $0.key) }
         figures = DiffFigures(old: old.overview, new: new.overview, asked: asked)
         year = YearChange.figures(from: old, to: new)
         for event in old.overview.eventsAdded(by: new.overview) + new.overview.eventsAdded(by: old.overview) {
@@ -217,6 +220,13 @@ struct ClusterDiff {
         if !isDown { cluster.figures = figures.figures(of: cluster) }
         cluster.headline = "\(name): \(cluster.summary)."
         return cluster
+    }
+}
+
+extension ChanceFailure {
+    fileprivate func sentence(about event: String) -> String {
+        "\(event) fails in \(counts.new) of \(counts.runs) runs with the change, and \(counts.old) without it: that may "
+            + "be chance."
     }
 }
 

@@ -4,15 +4,12 @@ import Capacity
 import ClusterAnswers
 import InputFields
 import ModelFile
-import Requests
 import Results
 import Studies
 import Survival
 
 /// One version of one cluster.
 struct DiffSide {
-    private typealias Source = (survey: OverviewSurvey, sets: [String]?, assessment: Assessment)
-
     var overview: ClusterOverview
     /// Nil for a saved overview.
     var loaded: LoadedModel?
@@ -24,41 +21,27 @@ struct DiffSide {
     var doubt: LimitDoubt?
     /// The result of `--fail-on clients:LIMIT`, if it was given.
     var clientCondition: OverviewResult.Condition?
-    /// What is needed to add runs; nil for a saved overview.
-    private var source: Source?
+    /// The worst result of each event, by its ID; empty for a saved overview.
+    var results: [String: ChanceFailure.Side] = [:]
 
-    init(saved overview: ClusterOverview) { self.overview = overview }
+    /// The failures of events that one side may have only by chance, by the event's ID.
+    func chanceFailures(comparedWith old: DiffSide) throws(Interrupted) -> [String: ChanceFailure] {
+        var found: [String: ChanceFailure] = [:]
+        for (id, after) in results {
+            if let before = old.results[id] { found[id] = try ChanceFailure(before, after) }
+        }
+        return found
+    }
+}
 
-    /// - Parameter sets: the StatefulSets with which `survey` selected the cluster.
-    init(_ report: OverviewReport, of survey: OverviewSurvey, sets: [String]?) {
-        overview = report.overview
-        loaded = report.loaded
-        year = report.year
-        limits = report.limits
-        doubt = report.doubt
+extension DiffSide {
+    init(_ report: OverviewReport) {
+        self.init(overview: report.overview, loaded: report.loaded, year: report.year, limits: report.limits)
         clientCondition = report.clientCondition
-        source = (survey, sets, report.study.assessment)
-    }
-
-    /// The IDs of the events that differ in too few runs to tell the change from chance.
-    func doubtfulEvents(comparedWith old: DiffSide) -> [String] {
-        let runs: Int? = [old, self].compactMap(\.loaded).map { SampleSize($0.model).leastToCompare }.min()
-        return OverviewDifference.doubtfulEvents(from: old.overview, to: overview, runs: runs ?? 0)
-    }
-
-    /// Both versions of a cluster, with more runs of the standard events that may differ only by chance.
-    static func confirmed(_ old: DiffSide, _ new: DiffSide) throws(Interrupted) -> (old: DiffSide, new: DiffSide) {
-        let kinds = Set(new.doubtfulEvents(comparedWith: old).compactMap(FaultKind.init))
-        return kinds.isEmpty ? (old, new) : (try old.confirming(kinds), try new.confirming(kinds))
-    }
-
-    private func confirming(_ kinds: Set<FaultKind>) throws(Interrupted) -> DiffSide {
-        guard var source, let loaded else { return self }
-        source.survey.firstRuns = FirstRuns(assessment: source.assessment, confirming: kinds)
-        let report: OverviewReport = source.survey.report(of: loaded, sets: source.sets)
-        guard report.isComplete else { throw Interrupted() }
-        var side = DiffSide(report, of: source.survey, sets: source.sets)
-        side.findings = findings
-        return side
+        doubt = report.doubt
+        // Events are sorted worst first, so the worst of each kind is stored last.
+        for event in report.study.events.reversed() {
+            results[event.kind.rawValue] = ChanceFailure.Side(event.result, in: report.study.assessment)
+        }
     }
 }

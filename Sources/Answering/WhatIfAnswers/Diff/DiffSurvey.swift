@@ -52,6 +52,7 @@ package struct DiffSurvey {
 
     package init(_ options: StudyOptions, sides: [String]) {
         self.options = options
+        self.options.isComparison = true
         self.sides = sides
     }
 
@@ -93,6 +94,7 @@ package struct DiffSurvey {
             clusters: comparison.clusters, gone: comparison.gone, added: comparison.added,
             basis: ResultBasis(joining: overviews.compactMap { $0.basis.provenance(command: $0.command) }))
         result.gate = gate.judge(result)
+        options.reportRaisedRuns(to: result.replications)
         return result
     }
 
@@ -124,7 +126,7 @@ package struct DiffSurvey {
                 "--patch needs new manifests and the running cluster: rehearse diff OLD NEW --on DUMP --on NODES")
         }
         func version(_ paths: [String], saved: OverviewResult?, otherPaths: [String]?) throws -> Version {
-            if let saved { return (saved, saved.clusters.map { DiffSide(saved: $0) }) }
+            if let saved { return (saved, saved.clusters.map { DiffSide(overview: $0) }) }
             return try simulate(sharedPaths + paths, comparedWith: otherPaths.map { sharedPaths + $0 })
         }
         let oldVersion = try version(oldPaths, saved: savedOld, otherPaths: savedNew == nil ? newPaths : nil)
@@ -164,8 +166,7 @@ package struct DiffSurvey {
         }
         let clusters = try new.compactMap { after -> DiffResult.Cluster? in
             guard let before = counterpart(of: after, in: old) else { return nil }
-            let sides = try DiffSide.confirmed(before, after)
-            var diff = ClusterDiff(from: sides.old, to: sides.new, gate: gate)
+            var diff = try ClusterDiff(from: before, to: after, gate: gate)
             if let old = before.loaded, let new = after.loaded { try addRollout(&diff, old, new) }
             return diff.result
         }
@@ -208,8 +209,7 @@ package struct DiffSurvey {
 
     private func simulate(_ paths: [String], comparedWith otherPaths: [String]?) throws -> Version {
         let survey = overviewSurvey(of: paths)
-        let choices: [[String]?] = survey.choices
-        let reports = try choices.map { statefulSetNames in
+        let reports = try survey.choices.map { statefulSetNames in
             let input = options.input.replacing(paths: paths, overrides: survey.overrides(choosing: statefulSetNames))
             var reporter = WarningReporter(host: options.host)
             var loaded = try reporter.readForSimulation(input)
@@ -225,7 +225,7 @@ package struct DiffSurvey {
             }
             return try Self.complete(survey.report(of: loaded, sets: statefulSetNames))
         }
-        return (survey.result(of: reports), zip(reports, choices).map { DiffSide($0, of: survey, sets: $1) })
+        return (survey.result(of: reports), reports.map(DiffSide.init))
     }
 
     /// Nil if the files have Node objects, or place the pods.

@@ -1,6 +1,7 @@
 import Assessment
+import ClusterAnswers
 import ClusterModel
-package import Results
+import Results
 import Studies
 import Survival
 import Wording
@@ -13,26 +14,27 @@ import Wording
 ///
 /// An event is classified in three ways. Its `verdict` says whether it is survived, and `ends` how the downtime usually
 /// ends. Its `status` is the label of its line, which also reflects the downtime limit and role drift.
-package struct OverviewDifference {
+struct OverviewDifference {
     private typealias Event = ClusterOverview.Event
     private typealias Change = DiffResult.Change
 
     private static let negligibleMilliseconds: Double = 1000
 
-    package let changes: [DiffResult.Change]
+    let changes: [DiffResult.Change]
     /// The number of events that are neither better nor worse.
-    package let unchanged: Int
+    let unchanged: Int
     /// The number of unchanged events after which writes don't resume by themselves.
-    package let stillDown: Int
+    let stillDown: Int
 
     /// The unchanged events in words.
-    package var rest: String {
+    var rest: String {
         guard unchanged > 0 else { return "" }
         let rest = "\(Phrase.count(unchanged, "event")) \(unchanged == 1 ? "is" : "are") unchanged"
         return rest + (stillDown > 0 ? ", \(stillDown) of them DOWN." : ".")
     }
 
-    package init(from old: ClusterOverview, to new: ClusterOverview) {
+    /// - Parameter chanceFailures: by the event's ID, the failures on one side that are no sign of a difference.
+    init(from old: ClusterOverview, to new: ClusterOverview, chanceFailures: [String: ChanceFailure] = [:]) {
         var changes = [Self.presentOutage(from: old, to: new)].compactMap(\.self)
         var unchanged: [Event] = []
         var ids: [String] = []
@@ -42,9 +44,9 @@ package struct OverviewDifference {
             let before = old.events.first { $0.id == id }
             let after = new.events.first { $0.id == id }
             if let before, let after {
-                if let change = Self.change(from: before, to: after, countsLostKeys: new.acceptedLostKeys == nil)
-                    ?? Self.newDrift(from: before, to: after, in: old)
-                {
+                let change: Change? = Self.change(
+                    from: before, to: after, countsLostKeys: new.acceptedLostKeys == nil, ignoring: chanceFailures[id])
+                if let change = change ?? Self.newDrift(from: before, to: after, in: old) {
                     changes.append(change)
                 } else {
                     unchanged.append(after)
@@ -120,16 +122,21 @@ package struct OverviewDifference {
     /// The event's description. An asterisk marks an undecided event.
     private static func subject(_ event: Event) -> String { event.words + (event.isUndecided ? " *" : "") }
 
-    private static func change(from old: Event, to new: Event, countsLostKeys: Bool) -> Change? {
-        guard let isWorse = isWorse(new, than: old, countsLostKeys: countsLostKeys) else { return nil }
+    private static func change(from old: Event, to new: Event, countsLostKeys: Bool, ignoring chance: ChanceFailure?)
+        -> Change?
+    {
+        let before: Event = chance.map { old.judged(as: $0.verdicts.old, beside: new) } ?? old
+        let after: Event = chance.map { new.judged(as: $0.verdicts.new, beside: old) } ?? new
+        guard let isWorse = isWorse(after, than: before, countsLostKeys: countsLostKeys) else { return nil }
         var change = Change(
             id: new.id, words: subject(new), verdict: isWorse ? .worse : .better, before: phrase(old),
             after: phrase(new),
             undecided: new.isUndecided)
-        if new.status == .down, old.status != .down, !failsByChance(new, unlike: old) { change.becomesDown = true }
+        if after.status == .down, before.status != .down { change.becomesDown = true }
         let isAsQuick = new.ends == old.ends && !isSlower(new, than: old)
-        let outcomes: [VerdictValue.Outcome?] = [old, new].map(\.withoutRareFailureIfFull.verdict.verdict)
-        if isWorse, outcomes == [.survives, .undecided], isAsQuick { change.becomesUndecided = true }
+        if isWorse, before.verdict.verdict == .survives, after.verdict.verdict == .undecided, isAsQuick {
+            change.becomesUndecided = true
+        }
         return change
     }
 
@@ -142,18 +149,6 @@ package struct OverviewDifference {
             }
         }
         return isSuspect || Self(from: old, to: new).changes.contains { $0.verdict == .worse }
-    }
-
-    /// The IDs of the events that differ, but in fewer than `runs` runs, so that it may be chance.
-    static func doubtfulEvents(from old: ClusterOverview, to new: ClusterOverview, runs: Int) -> [String] {
-        new.events.map(\.id).distinct.filter { id in
-            guard let before = old.events.first(where: { $0.id == id }),
-                let after = new.events.first(where: { $0.id == id }),
-                min(before.downtime.count, after.downtime.count) < runs
-            else { return false }
-            return failsByChance(after, unlike: before) || failsByChance(before, unlike: after)
-                || isWorse(after, than: before, countsLostKeys: new.acceptedLostKeys == nil) != nil
-        }
     }
 
     /// Whether twice the difference of the medians would be a regression, whatever their intervals are.
@@ -204,15 +199,6 @@ package struct OverviewDifference {
             than: SampledFigure(before, scale: 1e-3), as: .downtime(of: nil, limit: 0))
     }
 
-    /// Any restart can leave a replica at its master's old address. A few such runs against none don't show that the
-    /// change is the cause.
-    private static func failsByChance(_ event: Event, unlike other: Event) -> Bool {
-        let failures: Int = event.downtime.count - event.survived.count
-        return event.diagnosis?.cause == Absence.Reason.oldMasterAddress.rawValue && event.status == .down
-            && other.status != .down && other.verdict.verdict != .fails && event.downtime.unended == 0
-            && SampleSize.mayBeChance(failures: failures, of: event.downtime.count)
-    }
-
     static func beginsToLoseKeys(_ new: ClusterOverview.Event, unlike old: ClusterOverview.Event) -> Bool {
         old.withoutKeys?.value == 0 && new.withoutKeys?.value ?? 0 > 0
     }
@@ -226,7 +212,6 @@ package struct OverviewDifference {
     /// True if `new` is worse, and false if it is better. Nil if the verdict is the same, and the downtime differs only
     /// by chance or very little. The criteria are tried in order of importance.
     private static func isWorse(_ new: Event, than old: Event, countsLostKeys: Bool) -> Bool? {
-        let (new, old): (Event, Event) = (new.withoutRareFailureIfFull, old.withoutRareFailureIfFull)
         func statusSeverity(_ event: Event) -> Int {
             // Role drift is compared separately, by `newDrift`.
             var status = event.status
@@ -240,12 +225,6 @@ package struct OverviewDifference {
             if status == .unknown, old.verdict.verdict == nil { status = .ok }
             // "Close to the limit" counts as OK, because a single slow run can make that difference.
             return ClusterOverview.Status.allCases.firstIndex(of: status == .close ? .ok : status) ?? 0
-        }
-        // A failure that may be chance is not blamed on the change, but it rules out an improvement.
-        if failsByChance(new, unlike: old) { return isSlower(new, than: old) ? true : nil }
-        if failsByChance(old, unlike: new) {
-            if isSlower(new, than: old) { return true }
-            return isSlower(old, than: new) && !tradesTailForMedian(new, comparedWith: old) ? false : nil
         }
         if (old.status == .down) != (new.status == .down) { return new.status == .down }
         // More evidence for the same outage is no regression.
@@ -291,12 +270,14 @@ package struct OverviewDifference {
 }
 
 extension ClusterOverview.Event {
-    /// The event as another seed could have shown it, if only a rare failure with a full dataset leaves it undecided.
-    fileprivate var withoutRareFailureIfFull: Self {
-        guard diagnosis?.isRareIfFull == true, verdict.needs == [MissingEvidence.dataset.rawValue] else { return self }
+    /// The event with the verdict that it would have without a chance failure.
+    fileprivate func judged(as verdict: Verdict, beside other: Self) -> Self {
         var event: Self = self
-        event.verdict = VerdictValue(verdict: .survives)
-        if status == .unknown { event.status = .ok }
+        event.verdict = VerdictValue(verdict)
+        guard verdict.harm == nil else { return event }
+        // DOWN hides any warning, so that of the other side is assumed.
+        if status == .down { (event.status, event.onlyDrifts) = (other.status, other.onlyDrifts) }
+        if event.status == .unknown, verdict.isSurvival { event.status = .ok }
         return event
     }
 }

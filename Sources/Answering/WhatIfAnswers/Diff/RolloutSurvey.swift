@@ -104,10 +104,8 @@ struct RolloutSurvey {
     private func compare(_ versions: EndStates, _ study: MergeStudy?, _ fields: FieldAccount, sets: [String]?) throws
         -> (cluster: DiffResult.Cluster, before: OverviewReport, after: OverviewReport)
     {
-        func simulate(_ paths: [String], _ loaded: LoadedModel) throws -> (report: OverviewReport, side: DiffSide) {
-            let overview: OverviewSurvey = survey.overviewSurvey(of: change.live + paths)
-            let report: OverviewReport = try DiffSurvey.complete(overview.report(of: loaded, sets: sets))
-            return (report, DiffSide(report, of: overview, sets: sets))
+        func report(_ paths: [String], _ loaded: LoadedModel) throws -> OverviewReport {
+            try DiffSurvey.complete(survey.overviewSurvey(of: change.live + paths).report(of: loaded, sets: sets))
         }
         let effort = survey.options.effort()
         let planned = try plan.flatMap { plan in try study.map { try SafeChange(plan, for: $0, effort) } }
@@ -116,12 +114,12 @@ struct RolloutSurvey {
         let rollout = Rollout(of: versions.new, restarting: restarts)
         // The same restart without the change.
         let baseline = rollout.flatMap { _ in Rollout(of: versions.old, restarting: restarts) }
-        let before = try simulate(change.old, baseline?.after ?? versions.old)
-        let after = try simulate(change.new, planned?.end ?? rollout?.after ?? versions.new)
-        var sides = try DiffSide.confirmed(before.side, after.side)
+        let before = try report(change.old, baseline?.after ?? versions.old)
+        let after = try report(change.new, planned?.end ?? rollout?.after ?? versions.new)
+        var sides = (old: DiffSide(before), new: DiffSide(after))
         sides.old.findings = baseline?.findings ?? []
         sides.new.findings = rollout?.findings ?? []
-        var diff = ClusterDiff(from: sides.old, to: sides.new, gate: survey.gate)
+        var diff = try ClusterDiff(from: sides.old, to: sides.new, gate: survey.gate)
         describe(rollout, of: versions.new, in: &diff)
         if let rollout { addRisks(of: rollout, to: &diff, since: versions.old, baseline: baseline) }
         if let planned {
@@ -134,7 +132,7 @@ struct RolloutSurvey {
         } else {
             try diff.addMerge(study, fields, effort)
         }
-        return (diff.result, before.report, after.report)
+        return (diff.result, before, after)
     }
 
     /// Adds notes on how the two sides were derived, and on objects that the change may delete.

@@ -154,8 +154,7 @@ package final class QuestionLab: FixLab {
         }
         if let today = today(ifRestoredBy: cluster) { baselines = [today] }
         let comparisons: [DiffResult.Cluster] = try baselines.compactMap(\.self).map { baseline throws(Interrupted) in
-            let sides = try DiffSide.confirmed(baseline.diffSide, fixed.diffSide)
-            return ClusterDiff(from: sides.old, to: sides.new, gate: asked.gate).result
+            try ClusterDiff(from: baseline.diffSide, to: fixed.diffSide, gate: asked.gate).result
         }
         var comparison: DiffResult.Cluster = comparisons[0]
         let known: [String] = (comparison.regressions + (change?.comparison.regressions ?? [])).map(\.id)

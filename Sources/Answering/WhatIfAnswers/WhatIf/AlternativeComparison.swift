@@ -34,7 +34,7 @@ struct AlternativeComparison {
     /// The figures, their causes and the headline. `NextStep` draws the advice from them.
     func cluster() throws(Interrupted) -> DiffResult.Cluster {
         let finished = results.report.study.assessment.effort.finishedResults(
-            of: { (question.hasChange ? LoadFigures(results, near: tradeOffs.load) : nil, difference()) },
+            of: { (question.hasChange ? LoadFigures(results, near: tradeOffs.load) : nil, try difference()) },
             and: { try tradeOffs.figures(with: results) })
         guard let (load, diff) = finished.0, let tradeOffFigures = finished.1 else { throw Interrupted() }
         var cluster: DiffResult.Cluster = diff.result
@@ -57,8 +57,8 @@ struct AlternativeComparison {
         return cluster
     }
 
-    private func difference() -> ClusterDiff {
-        var diff = ClusterDiff(from: today.diffSide, to: results.diffSide, gate: gate, asked: askedIDs)
+    private func difference() throws(Interrupted) -> ClusterDiff {
+        var diff = try ClusterDiff(from: today.diffSide, to: results.diffSide, gate: gate, asked: askedIDs)
         // Only the end states are compared, so it is unknown whether pods restart.
         diff.affectsServers = nil
         diff.unknown += alternative.unknown

@@ -74,11 +74,6 @@ package struct WhatIfSide {
         var onlyEvent: Event?
         /// See `OverviewHeadline.standingProblem`.
         var standingProblem: StandingProblem?
-
-        /// The kinds of the events that may differ from today's only by chance, including those of the question.
-        func doubtfulKinds(comparedWith today: Results) -> [FaultKind] {
-            diffSide.doubtfulEvents(comparedWith: today.diffSide).compactMap { events[$0]?.result.kind }
-        }
     }
 
     package init(_ loaded: LoadedModel, _ question: WhatIfQuestion) {
@@ -140,7 +135,7 @@ package struct WhatIfSide {
         if !coversAllEvents { survey.onlyEvents = named }
         if question.hasChange, survey.isBrief { survey.explainedEvents = named }
         let report = try DiffSurvey.complete(survey.report(of: loaded, sets: sets))
-        var results = Results(report: report, diffSide: DiffSide(report, of: survey, sets: sets))
+        var results = Results(report: report, diffSide: DiffSide(report))
         results.standingProblem = report.headline.standingProblem
         // Events are sorted worst first, so the worst of each kind is stored last.
         for event in report.study.events.reversed() {
@@ -178,6 +173,7 @@ package struct WhatIfSide {
         var event = results.report.event(worst)
         event.id = id
         results.diffSide.overview.events.append(event)
+        results.diffSide.results[id] = ChanceFailure.Side(worst.result, in: assessment)
         results.events[id] = Event(judged: JudgedEvent(worst, in: assessment))
         if case .scenario(let scenario, _) = simulation { try results.events[id]?.examineNetwork(of: scenario) }
     }

@@ -17,7 +17,7 @@ import SystemModel
 package struct WhatIfSurvey {
     private static let maxCorrections: Int = 8
 
-    private let options: StudyOptions
+    private var options: StudyOptions
     /// The question as command-line arguments, such as `timeout=2s` and `drain`.
     private let words: [String]
     package var gate = DiffGate()
@@ -107,6 +107,7 @@ package struct WhatIfSurvey {
             clusters: clusters, gone: [],
             added: [], basis: ResultBasis(joining: reports.map(\.envelope.provenance)))
         result.gate = gate.judge(result)
+        options.reportRaisedRuns(to: result.replications)
         return (result, comparisons[0].folder)
     }
 
@@ -131,11 +132,9 @@ package struct WhatIfSurvey {
         let mayRegress: Bool = results.dropFirst().contains {
             OverviewDifference.mayRegress(from: results[0].diffSide.overview, to: $0.diffSide.overview)
         }
-        let doubtful = Set(results.dropFirst().flatMap { $0.doubtfulKinds(comparedWith: results[0]) })
-        if (firstRuns != nil && mayRegress) || !doubtful.isEmpty {
+        if firstRuns != nil, mayRegress {
             for index in all.indices {
-                let assessment: Assessment = results[index].report.study.assessment
-                all[index].firstRuns = FirstRuns(assessment: assessment, confirming: doubtful)
+                all[index].firstRuns = FirstRuns(assessment: results[index].report.study.assessment)
             }
             results = try simulateAll()
         }
@@ -156,8 +155,16 @@ package struct WhatIfSurvey {
         var reporter = WarningReporter(host: options.host)
         let loaded = try reporter.readForSimulation(input)
         let reading = try Self.read(words, about: loaded, input)
-        let question = reading.question
-        let alternatives = try addingSteps(of: question, to: reading.alternatives)
+        var survey = self
+        survey.options.isComparison = reading.question.hasChange
+        return try survey.compare(reading.alternatives, of: reading.question, with: loaded, input, sets: sets)
+    }
+
+    private func compare(
+        _ withoutSteps: [AlternativeCluster], of question: WhatIfQuestion, with loaded: LoadedModel,
+        _ input: ClusterInput, sets: [String]?
+    ) throws -> Comparison {
+        let alternatives = try addingSteps(of: question, to: withoutSteps)
         let asked = AskedCluster(
             today: loaded, input: input, survey: overviewSurvey, sets: sets, gate: gate, arguments: arguments)
         let repaired: LoadedModel? = asked.repairedBaseline(for: alternatives)

@@ -142,7 +142,7 @@ struct WhatIfAnswer {
         }
         guard before.kind == .downtime else { return "Today \(event.id) fails: \(before.brief)." }
         let after: Diagnosis = event.after.diagnosis ?? before
-        if let risk = before.ifFull, after.ifFull == nil, before.isRareIfFull != true, event.before.brief == nil {
+        if let risk = before.ifFull, after.ifFull == nil, event.before.brief == nil {
             return "Today \(event.id) is undecided: \(risk)."
         }
         if before.cause == after.cause, before.isOutdone(by: after), !before.stages.isEmpty { return nil }
@@ -175,10 +175,6 @@ struct WhatIfAnswer {
             stillDown = sentence("Still DOWN") {
                 !$0.differs && $0.first.before.isDown == true && $0.first.after.isDown == true
             }
-            sentences.append(
-                sentence("DOWN in a few runs either before or after the change, perhaps by chance") { row in
-                    !row.differs && row.figures.contains { $0?.after.isDown != $0?.before.isDown }
-                })
         }
         sentences.append(sentence("The verdict becomes undecided for") { $0.standings.contains(.undecided) })
         sentences += clusters.flatMap { $0.figures ?? [] }.filter { $0.kind == .tradeOff }.map {

@@ -45,8 +45,6 @@ package struct Diagnosis: Codable, Sendable {
     @OmittedIfNil package var estimate: String?
     /// The cause of a worse result with as much data as fits, as a clause, if the size of the dataset is unknown.
     @OmittedIfNil package var ifFull: String?
-    /// True if that result is so rare that another seed may not show it.
-    @OmittedIfNil package var isRareIfFull: Bool?
     /// The way to repair the damage by hand, in sentences.
     @OmittedIfNil package var repair: String?
 

@@ -132,10 +132,9 @@ extension [DiffResult.Cluster] {
     /// The downtimes of the event in question, or else of the one that changes most; nil if they fit no headline.
     private var largestChange: String? {
         let asked: [DiffResult.Figure] = flatMap(\.askedEvents)
-        let visible: [DiffResult.Figure] = flatMap { $0.figures ?? [] }.filter {
-            $0.magnitude >= DiffResult.Figure.leastVisibleChange
+        let events: [DiffResult.Figure] = (asked.isEmpty ? flatMap { $0.figures ?? [] } : asked).filter {
+            $0.kind == .event && $0.differs && $0.shift > DiffResult.Figure.leastVisibleChange * ($0.before.value ?? 0)
         }
-        let events = (asked.isEmpty ? visible : asked).filter { $0.kind == .event && $0.differs }
         guard count <= 3, let event = events.max(by: { $0.shift < $1.shift }), let today = event.before.value else {
             return nil
         }

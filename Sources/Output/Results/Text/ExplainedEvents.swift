@@ -63,7 +63,7 @@ extension DiffResult.Cluster {
             if named == 1 { return "Why: \(diagnosis.paragraph)" }
             diagnosis.remains = nil
             if named == 0, event.verdict == .better, let before = event.before.diagnosis {
-                if let risk = before.ifFull, diagnosis.ifFull == nil, before.isRareIfFull != true {
+                if let risk = before.ifFull, diagnosis.ifFull == nil {
                     return "Why \(event.id) improves: without the change, and \(risk)."
                 }
                 let part: KeyPath<Diagnosis, String> = before.isOutdone(by: diagnosis) ? \.brief : \.text

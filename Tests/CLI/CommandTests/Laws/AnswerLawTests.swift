@@ -140,18 +140,6 @@ struct AnswerLawTests {
         #expect(screen.mentions("Choose liveness=tcp") && !screen.mentions("stops writes for"), "\(screen.lines)")
     }
 
-    /// With full servers, an upgrade of this cluster rarely leaves a replica at an old address. The seed decides which
-    /// side has such a run.
-    @Test(arguments: 1...4) func aRareFailureOfFullServersIsNoChange(seed: Int) throws {
-        var random = RandomStream(key: 9077)
-        let session = try LawSession(.drawn(from: &random), seed: 9077, tally: LawTally())
-        let answer = try session.whatIf(["grace-period=60s", "upgrade-workers", "--seed", "\(seed)"])
-        let row: DiffResult.Figure = try #require(answer.result.clusters[0].askedEvent)
-        #expect(row.verdict == nil, "\(row.before.text) to \(row.after.text)")
-        let rareSides: Int = [row.before, row.after].count { $0.diagnosis?.isRareIfFull == true }
-        if [1, 3].contains(seed) { #expect(rareSides == 1) }
-    }
-
     @Test func aHarmfulChoiceFromAListIsFound() throws {
         let session = try LawSession(LawCluster.shipped[0], seed: 0, tally: LawTally())
         let question = LawQuestion(changes: ["timeout=2s,8s"])
