@@ -86,11 +86,8 @@ package struct SampleSize: Sendable {
         }
     }
 
-    /// Runs per side after which a failure that both sides have is compared; see `ChanceFailure`.
-    var runsToCompareFailures: Int { 4 * comparisons }
-
-    /// The most runs per side in which a failure of the other side is sought.
-    var runsToFindFailure: Int { isLarge ? runsToCompareFailures : 4 * runsToCompareFailures }
+    /// The most runs per side of a `FailureComparison`.
+    var runsToCountFailures: Int { (isLarge ? 4 : 16) * comparisons }
 
     /// Runs with which a candidate of a plan is screened. In a large cluster, a restart of every server takes as long
     /// to simulate as twenty other faults.

@@ -47,13 +47,14 @@ struct ClusterDiff {
         name = new.overview.name
         clientsAfter = new.clientCondition
         clientsAfter?.id = Self.clientsAfterID
-        let chanceFailures: [String: ChanceFailure] = try new.chanceFailures(comparedWith: old)
+        let failures: [String: FailureComparison] = try new.failures(comparedWith: old)
         events = OverviewDifference(
             from: old.overview.comparable(with: new.overview), to: new.overview.comparable(with: old.overview),
-            chanceFailures: chanceFailures)
+            failures: failures)
         changes = events.changes
-        notes = chanceFailures.sorted { $0.key < $1.key }.map { $0.value.sentence(about: $0.key) }
+        notes = events.notes
         figures = DiffFigures(old: old.overview, new: new.overview, asked: asked)
+        figures.counted = events.counted
         year = YearChange.figures(from: old, to: new)
         for event in old.overview.eventsAdded(by: new.overview) + new.overview.eventsAdded(by: old.overview) {
             year = []
@@ -61,6 +62,9 @@ struct ClusterDiff {
         }
         guard let before = old.loaded, let after = new.loaded else {
             unknown.append("A saved overview has no findings, so they are not compared: pass the cluster's files.")
+            for id in OverviewDifference.occasionalFailures(in: old.overview, new.overview) {
+                leaveOut(id, because: "\(id) may fail by chance, and a saved overview can't get more runs.")
+            }
             return
         }
         if let oldYear = old.year, let newYear = new.year {
@@ -220,13 +224,6 @@ struct ClusterDiff {
         if !isDown { cluster.figures = figures.figures(of: cluster) }
         cluster.headline = "\(name): \(cluster.summary)."
         return cluster
-    }
-}
-
-extension ChanceFailure {
-    fileprivate func sentence(about event: String) -> String {
-        "\(event) fails in \(counts.new) of \(counts.runs) runs with the change, and \(counts.old) without it: that may "
-            + "be chance."
     }
 }
 

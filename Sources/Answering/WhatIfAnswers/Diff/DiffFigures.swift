@@ -11,6 +11,8 @@ struct DiffFigures {
     let new: ClusterOverview
     /// The events that can happen on both sides, but that were simulated on one only.
     var incomparable: Set<String> = []
+    /// The events that are worse because of a count of failures, which their own runs may not show.
+    var counted: Set<String> = []
     /// The events that the user has named, which come first.
     var asked: [String] = []
     /// Nil if a side is a saved overview, or has no year.
@@ -43,7 +45,10 @@ struct DiffFigures {
             return figure
         }
         if OverviewDifference.beginsToLoseKeys(after, unlike: before) { figure.differs = true }
-        if let change {
+        if let change, counted.contains(id) {
+            figure.dropBriefTexts()
+            figure.useTexts(of: change)
+        } else if let change {
             guard !figure.showsVerdict(of: change, from: before, to: after) else { return figure }
             figure.dropBriefTexts()
             // The tail or the roles that the event leaves have decided.

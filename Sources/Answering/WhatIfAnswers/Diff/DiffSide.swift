@@ -22,13 +22,13 @@ struct DiffSide {
     /// The result of `--fail-on clients:LIMIT`, if it was given.
     var clientCondition: OverviewResult.Condition?
     /// The worst result of each event, by its ID; empty for a saved overview.
-    var results: [String: ChanceFailure.Side] = [:]
+    var results: [String: FailureComparison.Side] = [:]
 
-    /// The failures of events that one side may have only by chance, by the event's ID.
-    func chanceFailures(comparedWith old: DiffSide) throws(Interrupted) -> [String: ChanceFailure] {
-        var found: [String: ChanceFailure] = [:]
+    /// The counted failures of the events that can fail by chance, by the event's ID.
+    func failures(comparedWith old: DiffSide) throws(Interrupted) -> [String: FailureComparison] {
+        var found: [String: FailureComparison] = [:]
         for (id, after) in results {
-            if let before = old.results[id] { found[id] = try ChanceFailure(before, after) }
+            if let before = old.results[id] { found[id] = try FailureComparison(before, after) }
         }
         return found
     }
@@ -41,7 +41,7 @@ extension DiffSide {
         doubt = report.doubt
         // Events are sorted worst first, so the worst of each kind is stored last.
         for event in report.study.events.reversed() {
-            results[event.kind.rawValue] = ChanceFailure.Side(event.result, in: report.study.assessment)
+            results[event.kind.rawValue] = FailureComparison.Side(event.result, in: report.study.assessment)
         }
     }
 }

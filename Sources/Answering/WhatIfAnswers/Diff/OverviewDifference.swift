@@ -26,6 +26,11 @@ struct OverviewDifference {
     /// The number of unchanged events after which writes don't resume by themselves.
     let stillDown: Int
 
+    /// The IDs of the events that are worse only because of a `FailureComparison`.
+    private(set) var counted: Set<String> = []
+    /// Sentences on the counted failures that the events' own runs don't show.
+    private(set) var notes: [String] = []
+
     /// The unchanged events in words.
     var rest: String {
         guard unchanged > 0 else { return "" }
@@ -33,8 +38,8 @@ struct OverviewDifference {
         return rest + (stillDown > 0 ? ", \(stillDown) of them DOWN." : ".")
     }
 
-    /// - Parameter chanceFailures: by the event's ID, the failures on one side that are no sign of a difference.
-    init(from old: ClusterOverview, to new: ClusterOverview, chanceFailures: [String: ChanceFailure] = [:]) {
+    /// - Parameter failures: the counted failures of some events, by their IDs.
+    init(from old: ClusterOverview, to new: ClusterOverview, failures: [String: FailureComparison] = [:]) {
         var changes = [Self.presentOutage(from: old, to: new)].compactMap(\.self)
         var unchanged: [Event] = []
         var ids: [String] = []
@@ -44,8 +49,16 @@ struct OverviewDifference {
             let before = old.events.first { $0.id == id }
             let after = new.events.first { $0.id == id }
             if let before, let after {
-                let change: Change? = Self.change(
-                    from: before, to: after, countsLostKeys: new.acceptedLostKeys == nil, ignoring: chanceFailures[id])
+                var change: Change? = Self.change(
+                    from: before, to: after, countsLostKeys: new.acceptedLostKeys == nil,
+                    given: failures[id]?.conclusion)
+                if let count = failures[id], count.isWorse, change?.verdict != .worse {
+                    change = count.change(of: after)
+                    counted.insert(id)
+                    notes += [count.cause(ifNotShownBy: after)].compactMap(\.self)
+                }
+                let isDownOnBothSides: Bool = before.status == .down && after.status == .down
+                notes += [failures[id]?.doubt(about: id, isDownOnBothSides: isDownOnBothSides)].compactMap(\.self)
                 if let change = change ?? Self.newDrift(from: before, to: after, in: old) {
                     changes.append(change)
                 } else {
@@ -122,11 +135,13 @@ struct OverviewDifference {
     /// The event's description. An asterisk marks an undecided event.
     private static func subject(_ event: Event) -> String { event.words + (event.isUndecided ? " *" : "") }
 
-    private static func change(from old: Event, to new: Event, countsLostKeys: Bool, ignoring chance: ChanceFailure?)
-        -> Change?
-    {
-        let before: Event = chance.map { old.judged(as: $0.verdicts.old, beside: new) } ?? old
-        let after: Event = chance.map { new.judged(as: $0.verdicts.new, beside: old) } ?? new
+    private static func change(
+        from old: Event, to new: Event, countsLostKeys: Bool, given conclusion: FailureComparison.Conclusion?
+    ) -> Change? {
+        var (before, after): (Event, Event) = (old, new)
+        if case .chance(let oldVerdict, let newVerdict)? = conclusion {
+            (before, after) = (old.judged(as: oldVerdict, beside: new), new.judged(as: newVerdict, beside: old))
+        }
         guard let isWorse = isWorse(after, than: before, countsLostKeys: countsLostKeys) else { return nil }
         var change = Change(
             id: new.id, words: subject(new), verdict: isWorse ? .worse : .better, before: phrase(old),
@@ -138,6 +153,17 @@ struct OverviewDifference {
             change.becomesUndecided = true
         }
         return change
+    }
+
+    /// The IDs of the events that are DOWN on one side only, because a few runs leave a replica at an old address.
+    static func occasionalFailures(in old: ClusterOverview, _ new: ClusterOverview) -> [String] {
+        new.events.map(\.id).distinct.filter { id in
+            let events: [Event] = [old, new].compactMap { side in side.events.first { $0.id == id } }
+            let down: [Event] = events.filter { $0.status == .down }
+            guard events.count == 2, down.count == 1, !isSlower(events[1], than: events[0]) else { return false }
+            return down[0].diagnosis?.cause == Absence.Reason.oldMasterAddress.rawValue
+                && down[0].downtime.unended == 0 && 2 * down[0].survived.count > down[0].downtime.count
+        }
     }
 
     /// Whether some event gets worse, or shows a new role drift or a longer downtime that more runs could confirm.
@@ -275,7 +301,7 @@ extension ClusterOverview.Event {
         var event: Self = self
         event.verdict = VerdictValue(verdict)
         guard verdict.harm == nil else { return event }
-        // DOWN hides any warning, so that of the other side is assumed.
+        // DOWN hides any warning, so that of the other side is assumed. If both are DOWN, they stay alike.
         if status == .down { (event.status, event.onlyDrifts) = (other.status, other.onlyDrifts) }
         if event.status == .unknown, verdict.isSurvival { event.status = .ok }
         return event

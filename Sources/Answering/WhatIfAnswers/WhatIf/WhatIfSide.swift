@@ -173,7 +173,7 @@ package struct WhatIfSide {
         var event = results.report.event(worst)
         event.id = id
         results.diffSide.overview.events.append(event)
-        results.diffSide.results[id] = ChanceFailure.Side(worst.result, in: assessment)
+        results.diffSide.results[id] = FailureComparison.Side(worst.result, in: assessment)
         results.events[id] = Event(judged: JudgedEvent(worst, in: assessment))
         if case .scenario(let scenario, _) = simulation { try results.events[id]?.examineNetwork(of: scenario) }
     }
