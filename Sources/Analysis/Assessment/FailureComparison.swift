@@ -58,8 +58,10 @@ package struct FailureComparison: Sendable {
         }
         var count: Int = max(size.comparisons, old.result.runs.count, new.result.runs.count)
         var finding: Finding = try Finding(old, new, runs: count, triesFullest: triesFullest)
-        while finding.conclusion == nil, !finding.counts.areAlike, count < size.runsToCountFailures {
-            count = min(2 * count, size.runsToCountFailures)
+        // Sides that share their runs, as in a question without a change, can't differ in further ones.
+        let maxCount: Int = old.store === new.store ? count : size.runsToCountFailures
+        while finding.conclusion == nil, !finding.counts.areAlike, count < maxCount {
+            count = min(2 * count, maxCount)
             finding = try Finding(old, new, runs: count, triesFullest: triesFullest)
         }
         counts = finding.counts
@@ -134,6 +136,8 @@ extension FailureComparison.Side {
 
     fileprivate var verdictIfEmpty: Verdict { assessment.verdict(of: result.faults, result.runs.result) }
 
+    fileprivate var store: RunStore { assessment.store(of: result.kind) }
+
     /// The faults that the runs take in turn.
     private var faults: [Fault] {
         var distinct: [Fault] = []
@@ -152,7 +156,6 @@ extension FailureComparison.Side {
 
     /// - Parameter triesFullest: adds as many runs with as much data as fits, or further ones if the size is known.
     fileprivate func runs(count: Int, triesFullest: Bool) throws(Interrupted) -> [FaultRun] {
-        let store: RunStore = assessment.store(of: faults[0].kind)
         guard triesFullest, let fullest = store.fullest else {
             return try store.runs(of: faults, count: triesFullest ? 2 * count : count)
         }

@@ -1,6 +1,7 @@
 package import Assessment
 package import ModelFile
 import Requests
+import Statistics
 import Studies
 package import Survival
 
@@ -36,6 +37,14 @@ package struct FirstRuns: Sendable {
             let clearKinds = Set(zip(kinds, isClear).filter(\.1).map(\.0))
             return assessments.map { FirstRuns(assessment: $0, clearKinds: clearKinds) }
         }
+    }
+
+    /// Whether an event has stopped before its median is known even roughly. That happens if its runs fall into two
+    /// groups, and the further runs of an overview could then move the median from one to the other.
+    package static func leftMedianOpen(of result: FaultResult) -> Bool {
+        let median: Estimate = result.downtime.p50
+        guard result.runs.count >= maxRuns, median.value.isFinite else { return false }
+        return median.interval.high - median.interval.low > max(1e9, 0.5 * median.value)
     }
 
     /// An assessment that reuses these runs, and adds more for the events that are not clear.

@@ -147,7 +147,7 @@ package struct ChosenFix {
         if !undecided.isEmpty { clauses.append("the verdict is undecided for \(Phrase.list(undecided))") }
         clauses += (comparison.regressions + costs).filter { !(broken + undecided).contains($0.id) }.map(\.changeClause)
         clauses += (comparison.newFindings ?? []).filter { $0.severity != .note }.map {
-            "\($0.object) has a new \($0.severity.rawValue) (\($0.headline ?? $0.finding))"
+            "\($0.object) gets a \($0.severity.rawValue): \($0.headline ?? $0.finding)"
         }
         let sentences: [String?] = [
             clauses.isEmpty ? nil : "With the fix, \(clauses.joined(separator: "; ")).",

@@ -132,7 +132,8 @@ package struct WhatIfSurvey {
         let mayRegress: Bool = results.dropFirst().contains {
             OverviewDifference.mayRegress(from: results[0].diffSide.overview, to: $0.diffSide.overview)
         }
-        if firstRuns != nil, mayRegress {
+        let isVague: Bool = results.flatMap(\.report.study.events).contains { FirstRuns.leftMedianOpen(of: $0.result) }
+        if firstRuns != nil, mayRegress || isVague {
             for index in all.indices {
                 all[index].firstRuns = FirstRuns(assessment: results[index].report.study.assessment)
             }

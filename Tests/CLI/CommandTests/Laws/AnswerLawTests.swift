@@ -88,6 +88,14 @@ struct AnswerLawTests {
         #expect(session.tally.breaches.isEmpty)
     }
 
+    /// A drain of this cluster stops writes for either 3 s or 7 s, so 48 runs don't settle the median.
+    @Test func aVagueMedianGetsAllRuns() throws {
+        var random = RandomStream(key: 9429)
+        let session = try LawSession(.drawn(from: &random), seed: 9429, tally: LawTally())
+        session.check(LawQuestion(changes: ["pdb=1"]))
+        #expect(session.tally.breaches.isEmpty)
+    }
+
     /// With local volumes, `what-if` also raises this cluster's PodDisruptionBudget, which decides the cause.
     @Test func aCauseIsThatOfTheWholeChange() throws {
         var random = RandomStream(key: 9041)
