@@ -138,6 +138,14 @@ struct AnswerLawTests {
         #expect(try session.whatIf(["rejoin"]).result.clusters[0].worseEvents.isEmpty)
     }
 
+    /// The values of this list leave the median downtime unchanged, and full servers fail in a few runs.
+    @Test func aListWithUnchangedMediansBreaksNoLaw() throws {
+        var random = RandomStream(key: 9077)
+        let session = try LawSession(.drawn(from: &random), seed: 9077, tally: LawTally())
+        session.check(LawQuestion(changes: ["grace-period=5s,60s"]))
+        #expect(session.tally.breaches.isEmpty)
+    }
+
     /// The median downtime stays the same, but only today's probe keeps killing a full server while it loads its data.
     @Test(arguments: 1...3) func aGainThatTheMedianHidesIsShown(seed: Int) throws {
         var random = RandomStream(key: 9077)
