@@ -5,6 +5,7 @@ import ModelSources
 import Patching
 import RedisCluster
 import Runbook
+import SavedText
 import ScratchModels
 import SystemModel
 import Testing
@@ -66,6 +67,22 @@ struct SafeEditTests {
         let text = try edited(Self.hook, Self.manifest("\(Self.options)\n\(old)"))
         #expect(text.contains("# backup") && text.contains("\"$@\" && exit $status"))
         #expect(text.contains("- cp\n") && text.contains("- \"/data/a\"\n"), "\(text)")
+    }
+
+    @Test func anEditByHandCountsBesideAChartsValues() throws {
+        let hook = "lifecycle: {preStop: {exec: {command: [redis-cli, cluster, failover]}}}"
+        let server = "\(Self.options)\ncommand: [redis-server]\nenv: [{name: REDIS_NODES, value: a b c d e f}]"
+        let text: String = Self.manifest(
+            "\(server)\n\(hook)", metadata: ", labels: {helm.sh/chart: redis-cluster-13.0.5}")
+        func read(_ patch: ModelPatch?) throws -> LoadedModel {
+            var input = ModelInput(["chart"], patch: patch)
+            input.files.generated["chart"] = GeneratedText(
+                SourceFile(path: "chart", text: text), title: "chart", editedFile: "values.yaml")
+            return try ModelReader.read(input)
+        }
+        let files = ChangedFiles(Self.hook + Self.probe, of: try read(nil))
+        try #require(files.values != nil && files.omissions.map(\.what) == ["the preStop hook"])
+        #expect(try read(files.patch).editable.workloads.map(\.hookFailsOverToSelf) == [false])
     }
 
     @Test func aSleepBecomesACommand() throws {

@@ -24,7 +24,11 @@ struct LeftoverCauses {
             goal.skipped.contains($0) && ($0 != .requiredAntiAffinity || goal.maxNewWorkers != 0)
         }
         if !skipped.isEmpty { return .skipped(skipped) }
-        if let blocked = unused.compactMap(search.pool.builder.obstacle).last { return .unwritable(blocked) }
+        // No other step helps while a repair is missing, so its obstacle is the one to name.
+        let repairs: [Proposal.Kind] = unused.filter { $0.traits.stage == .repair }
+        if let blocked = (unused + repairs).compactMap(search.pool.builder.obstacle).last {
+            return .unwritable(blocked)
+        }
         if goal.maxNewWorkers == 0, !Proposal.Kind.addingWorkers.isDisjoint(with: unused) { return .needsWorkers }
         return try furtherStep(among: unused, against: miss, in: check) ?? .noFix
     }

@@ -16,6 +16,8 @@ package struct ModelPatch: Sendable {
     package var equivalentPatches: [YAMLNode] = []
     /// The equivalents replace chart values, so they are skipped if Helm renders the chart.
     package var areEquivalentsOfValues = false
+    /// The equivalent patches include edits to make by hand. No rendering shows those, so they always apply.
+    package var hasEditsByHand = false
     /// New texts of other files, by path.
     package var texts: [String: String] = [:]
     package var outcome: PatchOutcome?

@@ -66,7 +66,9 @@ struct PatchedFiles {
         patch.areEquivalentsOfValues = fields.take("values") != nil
         patch.equivalentObjects = PatchIndex.list("equivalentObjects", in: fields, log)
         patch.equivalentPatches = PatchIndex.list("equivalentPatches", in: fields, log)
-        unwrittenChanges += PatchIndex.list("unwritten", in: fields, log)
+        let unwritten: [YAMLNode] = PatchIndex.list("unwritten", in: fields, log)
+        unwrittenChanges += unwritten
+        patch.hasEditsByHand = !unwritten.isEmpty
         patch.outcome = PatchOutcome(fields, log)
         if patch.areEquivalentsOfValues, !SourceFile.exists("\(folder)/\(PatchIndex.valuesName)") {
             log.error(
@@ -88,7 +90,7 @@ struct PatchedFiles {
         // The equivalents imitate the effect of Helm values. They are not needed if Helm has rendered those values.
         let isRendered = patch.areEquivalentsOfValues && texts.hasRenderedChart
         let objects = isRendered ? patch.objects : patch.equivalentObjects + patch.objects
-        let mergePatches = isRendered ? patch.patches : patch.equivalentPatches + patch.patches
+        let mergePatches = isRendered && !patch.hasEditsByHand ? patch.patches : patch.equivalentPatches + patch.patches
         for object in objects {
             guard let key = ObjectKey(object) else { continue }
             if let old = ListedObject.all(in: manifests).last(where: { $0.key.matches(key) }) {

@@ -134,10 +134,9 @@ package struct ChangedFiles: Sendable {
         case .resource where part.setting.addsObjects: try makeDirectly(part, rereader)
         case .resource(let resource):
             guard let newFields = fields(for: part, resource, rereader) else {
-                if part.setting == .claims, resource.release?.has(.nodeConfVolume) == true {
+                if part.setting == .claims, let fields = resource.release?.claimFields {
                     throw UnsafeEdit(
-                        "they need new StatefulSets, so create \(owner.displayName) with storage.nodeConfVolume: true "
-                            + "and a nodeConfVolumeClaimTemplate", isFinal: true)
+                        "they need new StatefulSets, so create \(owner.displayName) with \(fields)", isFinal: true)
                 }
                 let version = resource.release?.simulatedTag ?? ""
                 var reason = "make this change in \(owner.displayName), if it has a field for it"
@@ -339,6 +338,7 @@ package struct ChangedFiles: Sendable {
         patch.equivalentPatches = equivalents.patches.map { $0.node(at: location) }
         patch.equivalentObjects = equivalents.objects.map { $0.node(at: location) }
         patch.areEquivalentsOfValues = values != nil
+        patch.hasEditsByHand = omissions.contains(where: \.isPossible)
         if let (path, text) = configuration { patch.texts[path] = text }
         return patch
     }

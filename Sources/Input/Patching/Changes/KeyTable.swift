@@ -194,6 +194,14 @@ struct KeyTable: Sendable {
     }
 }
 
+extension OperatorRelease {
+    /// The fields that keep nodes.conf on a claim, which only a new resource accepts; nil if there are none.
+    var claimFields: String? {
+        if kind == .valkeyOperator { return "persistence" }
+        return has(.nodeConfVolume) ? "storage.nodeConfVolume: true and a nodeConfVolumeClaimTemplate" : nil
+    }
+}
+
 extension KeyTable.Setting {
     /// Nil for a new file.
     init?(_ edit: FileChange.Edit) {
