@@ -151,7 +151,9 @@ package final class ClusterState: Sendable {
         var assumed: [MissingEvidence] = []
         if running.contains(where: { $0.worker.origin == .assumed }) { assumed.append(.separateHosts) }
         if running.contains(where: { $0.conf.origin == .assumed }) { assumed.append(.settings) }
-        if replicas.contains(where: { $0.health.origin == .assumed }) { assumed.append(.replicaSync) }
+        if model.defect != .refusedReplicas, replicas.contains(where: { $0.health.origin == .assumed }) {
+            assumed.append(.replicaSync)
+        }
         if running.contains(where: { $0.writeRefusal.origin == .assumed }) { assumed.append(.writeHealth) }
         if masters.contains(where: { $0.blockingImports.origin == .assumed }) { assumed.append(.slotMigrations) }
         if kubernetes?.resource?.release.isKnown == false { assumed.append(.clusterOperator) }

@@ -57,6 +57,9 @@ package struct ChosenFix {
             if event.result.failureIfFull != nil {
                 return "Whether the event needs a fix depends on the data: add --set data=SIZE."
             }
+            if event.result.verdict.needs.contains(where: { $0 == .notUnderstood || $0 == .configuration }) {
+                return "Whether the event needs a fix depends on input that Rehearse could not judge."
+            }
             let limit: String = Phrase.setting(event.limit)
             return event.result.downtime.p99.value <= event.limit
                 ? "This event needs no change to the cluster: its default limit is \(limit)."
