@@ -30,6 +30,11 @@ struct WorkerCount: Sendable {
         var notes = Notes()
         guard var deployment = model.kubernetes else { return notes }
         let before = deployment.placement ?? []
+        if count > deployment.usableWorkers.count {
+            notes.warn(
+                at: location, "the new workers stay empty", "\(Override.workersKey) adds workers, and moves no pod",
+                instead: "write --set workers=\(count) to spread the pods and roles over them too")
+        }
         let removed = PodMover.setWorkersOnly(count, in: &deployment)
         model.deployment = .kubernetes(deployment)
         guard !removed.isEmpty else { return notes }

@@ -18,7 +18,7 @@ package struct SettingGroup: Sendable {
                 "cluster.masters": "The number of shards.",
                 "cluster.replicas-per-master": "The number of replicas in each shard.",
                 "cluster.workers":
-                    "On Kubernetes: the number of workers. New ones stay empty; workers=N also spreads the pods.",
+                    "With --set, on Kubernetes: the number of workers. New ones stay empty, unlike with workers=N.",
                 "cluster.zones": "Without Kubernetes: the number of zones, with a host for each server.",
                 "cluster.racks-per-zone": "Without Kubernetes: the number of racks in a zone.",
                 "cluster.addresses": "Whether the addresses in CLUSTER NODES are `hosts` or `pods`.",
