@@ -11,7 +11,7 @@ struct AvailabilityCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "availability",
         abstract:
-            "Forecast a year: exposure to fatal failures, downtime by cause, and the chance of meeting an SLO.",
+            "Forecast a year's downtime by cause, and check an SLO.",
         discussion: """
             EXAMPLES
               rehearse availability my.yaml --slo 99.95%

@@ -7,7 +7,7 @@ import Results
 struct ClientsCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "clients",
-        abstract: "Show the downtime that client libraries see, and the settings that cure it.",
+        abstract: "Show the downtime that client libraries see, and its cures.",
         discussion: """
             EXAMPLES
               rehearse clients models/two-nodes-six-pods

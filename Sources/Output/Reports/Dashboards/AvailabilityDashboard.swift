@@ -13,11 +13,12 @@ struct AvailabilityDashboard {
 
     var dashboard: Dashboard {
         let plan = Report.Section("Steps of the plan", [.drawing(PlanCards.steps(result.fixes))])
-        return Dashboard(
-            tone: tone, verdict: verdict, explanation: [result.study.answer], tiles: tiles,
-            cards: [downtimeCard, causes, plan]
-        ).gated(by: result.gate?.conditions)
+        return Dashboard(statement: statement, tone: tone, tiles: tiles, cards: [downtimeCard, causes, plan])
+            .gated(by: result.gate?.conditions)
     }
+
+    /// The answer with which every format opens.
+    var statement: String { "\(verdict). \(result.study.answer)" }
 
     private var tone: Tone {
         guard let errorBudget = result.slo?.budgetMinutes else { return .neutral }

@@ -10,35 +10,27 @@ extension DiffResult {
         let undecided = conditions.count { $0.verdict == .undecided }
         let stillDown = clusters.reduce(0.0) { $0 + Double($1.stillDown) }
         let improvements = clusters.flatMap(\.changes).count { $0.verdict == .better }
-        var tone = Tone.ok
-        var verdict = "The change makes nothing worse"
+        var tone: Tone = roles?.notice == nil ? .ok : .unknown
         if regressions > 0 {
             tone = .down
-            verdict = "The change causes \(Phrase.count(regressions, "regression"))"
         } else if undecided > 0 || clusters.isEmpty {
             tone = .unknown
-            verdict = "It is undecided whether the change makes anything worse"
         } else if stillDown > 0 {
             tone = .warn
-            verdict = "\(verdict), but some events are still DOWN"
-        } else if roles?.notice != nil {
-            tone = .unknown
-            verdict = "\(verdict), if the roles are as assumed"
         }
         let tiles = [
             Tile(count: regressions, "regressions", .down), Tile(count: undecided, "undecided points", .unknown),
             Tile(count: improvements, "events get better", .ok),
             Tile(Amounts.grouped(stillDown), "unchanged events are DOWN", stillDown > 0 ? .warn : .unknown),
         ]
-        return Dashboard(
-            tone: tone, verdict: verdict, explanation: clusters.compactMap(\.rollout?.summary) + [answer], tiles: tiles
-        )
-        .gated(by: gate?.conditions)
+        var dashboard = Dashboard(statement: answer, tone: tone, tiles: tiles)
+        dashboard.explanation += clusters.compactMap(\.rollout?.summary)
+        return dashboard.gated(by: gate?.conditions)
     }
 }
 
 extension ModelComparisonResult {
-    var dashboard: Dashboard {
+    func dashboard(for report: Report) -> Dashboard {
         let differingCount = scenarios.count { $0.statistics.values.contains { $0.difference?.visible == true } }
         let cards = scenarios.map { scenario in
             let unequal = scenario.statistics.entries.filter { $0.value.first.value != $0.value.second.value }
@@ -53,13 +45,8 @@ extension ModelComparisonResult {
             let note = "Equal statistics are left out, and grey bars differ by no more than chance."
             return Report.Section(scenario.scenario, width: .half, charts + [.drawing(Markup.note(note))])
         }
-        let verdict =
-            differingCount == 0
-            ? "The results of the two models don't differ visibly"
-            : "The models differ visibly in \(differingCount) of \(Phrase.count(scenarios.count, "scenario"))"
         return Dashboard(
-            tone: scenarios.isEmpty ? .unknown : .neutral,
-            verdict: scenarios.isEmpty ? "The models have no scenario in common" : verdict,
+            statement: report.answer.joined(separator: " "), tone: scenarios.isEmpty ? .unknown : .neutral,
             tiles: [
                 Tile("\(differences.count)", "settings differ"),
                 Tile("\(differingCount) of \(scenarios.count)", "scenarios have different results"),
@@ -82,7 +69,7 @@ extension SweepTable {
         return byPreference.compactMap(\.self).first
     }
 
-    var dashboard: Dashboard {
+    func dashboard(for report: Report) -> Dashboard {
         let expectations = alternatives.flatMap(\.expectations)
         let names = alternatives.first?.statistics.keys ?? []
         let varyingFirst = names.filter(varies) + names.filter { !varies($0) }
@@ -90,15 +77,10 @@ extension SweepTable {
         let tiles = varyingFirst.prefix(maxTiles).map { name in
             Tile(range(of: name), StatisticText(name).title + (varies(name) ? "" : ", in all alternatives"))
         }
-        var verdict = "The alternatives have the same results"
-        if let name = leadingStatistic, varies(name) {
-            verdict = "\(StatisticText(name).title): \(range(of: name)) across \(alternatives.count) alternatives"
-        }
-        return Dashboard(
-            tone: expectations.map { Tone($0.verdict) }.max() ?? .neutral,
-            verdict: names.isEmpty ? "The result contains no statistics" : verdict,
-            explanation: [expectations.summary ?? question], tiles: tiles
-        ).depending(on: header.roles)
+        let tone: Tone = expectations.map { Tone($0.verdict) }.max() ?? .neutral
+        var dashboard = Dashboard(statement: report.answer[0], tone: tone, tiles: tiles)
+        dashboard.explanation.append(expectations.summary ?? question)
+        return dashboard.depending(on: header.roles)
     }
 
     /// The lowest and highest value of a statistic across the alternatives, as text.

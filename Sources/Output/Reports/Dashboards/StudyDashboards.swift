@@ -29,33 +29,11 @@ extension TradeoffResult {
             tiles.append(Tile(downtime: point.outage.p50, "median downtime at \(timeout)"))
             tiles.append(Tile(Self.rate(point), "false failovers a month at \(timeout)"))
         }
-        let downtimes = points.map { BarChart.Row(label($0), downtime: $0.outage.p50, tone: tone($0)) }
-        let rates = points.map { point in
-            BarChart.Row(
-                label: label(point), value: Self.rate(point), tone: tone(point),
-                marks: [.bar(point.falseFailoversPerMonth.value)])
-        }
-        let cards = [
-            Report.Section("Median downtime, by node timeout", width: .half, [.bars(BarChart(rows: downtimes))]),
-            Report.Section("False failovers a month, by node timeout", width: .half, [.bars(BarChart(rows: rates))]),
-        ]
-        return Dashboard(header, study, tone: .neutral, tiles: tiles, cards: cards)
+        return Dashboard(header, study, tone: .neutral, tiles: tiles, cards: [])
     }
 
     private static func rate(_ point: Point) -> String {
         point.falseFailoversPerMonth.value.map(Phrase.small) ?? "unknown"
-    }
-
-    /// The best timeout, or else today's, stands out. The others are grey, which is the colour of `.unknown`.
-    private func tone(_ point: Point) -> Tone {
-        let highlighted = knee ?? modelTimeout
-        return point.timeout == highlighted ? .neutral : .unknown
-    }
-
-    private func label(_ point: Point) -> String {
-        let timeout = Amounts.setting(Double(point.timeout))
-        if point.timeout == knee { return "\(timeout), best" }
-        return point.timeout == modelTimeout ? "\(timeout), today" : timeout
     }
 }
 
@@ -185,8 +163,10 @@ extension ClientsResult {
             Tile("\(stuckCount) of \(recoveries.count)", "pairs of client and fault don't always recover", tone))
         let note = "The median of each client. The vertical mark is that of the servers."
         let chart = BarChart(rows: rows, note: unmeasuredClients.isEmpty ? note : "\(note) \(ClientsPage.untestedNote)")
+        // The page draws the times after a failure itself.
+        let card = Report.Section("Application downtime after \(scenario)", [.bars(chart)])
         return Dashboard(
             header, study, tone: rows.map(\.tone).reduce(tone, max), tiles: tiles,
-            cards: [Report.Section("Application downtime after \(scenario)", [.bars(chart)])])
+            cards: plannedEvent == nil ? [] : [card])
     }
 }

@@ -49,7 +49,7 @@ struct Dashboard: Sendable, Equatable {
         var dashboard = self
         dashboard.tone = .unknown
         // An answer has that condition among its parts.
-        if answer == nil { dashboard.verdict = "\(verdict), if the roles are as assumed" }
+        if answer == nil { dashboard.explanation.append("This holds if the roles are as assumed.") }
         return dashboard
     }
 }

@@ -23,7 +23,8 @@ struct AvailabilityPage {
         report.caption =
             "\(Phrase.count(result.years, "simulated year")) of \(result.study.model)\(changes), seed "
             + "\(result.study.seed). Ranges in brackets are for the low and high rates below."
-        report.opening = [Report.Section("", [.answer(result.study.answer)] + details.map { .paragraph($0) })]
+        report.answer[0] = AvailabilityDashboard(result: result).statement
+        report.opening = [Report.Section("", [.answer(report.answer[0])] + details.map { .paragraph($0) })]
         report.closing = [.paragraph(report.caption ?? "")] + result.study.notes.map { .paragraph($0) }
         // The notice already has the command that reads the roles.
         for gap in result.missing where gap.command != result.header.roles?.command {

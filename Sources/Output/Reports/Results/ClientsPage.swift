@@ -65,7 +65,9 @@ struct ClientsPage {
         let planned = result.planned ?? []
         let faults = faults.filter { fault in !planned.contains { $0.scenario == fault.name } }
         let names = faults.map(\.name) + planned.map(\.scenario)
-        var sections = faults.map { section($0, isOnlyFault: names.count == 1) }
+        var sections = faults.map {
+            section($0, isOnlyFault: names.count == 1).prominent(if: $0.name == result.scenario)
+        }
         sections += PlannedWaitsTable(events: planned, unmeasured: result.unmeasuredClients).sections
         sections += adviceSections + (room == .narrow ? [] : [librariesSection])
         return StudyFrame(result.header, result.study, result.advice, result.provenance).report(

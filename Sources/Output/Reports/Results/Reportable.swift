@@ -75,15 +75,15 @@ extension PodPlacementResult: Reportable {
 
 extension SweepTable: Reportable {
     package func report(in room: Report.Room) -> Report {
-        SweepPage(result: self, room: room).report.headed(by: dashboard, in: room)
-            .interrupted(if: !complete, in: room)
+        let report: Report = SweepPage(result: self, room: room).report
+        return report.headed(by: dashboard(for: report), in: room).interrupted(if: !complete, in: room)
     }
 }
 
 extension ModelComparisonResult: Reportable {
     package func report(in room: Report.Room) -> Report {
-        ModelComparisonPage(result: self, room: room).report.headed(by: dashboard, in: room)
-            .interrupted(if: interrupted == true, in: room)
+        let report: Report = ModelComparisonPage(result: self, room: room).report
+        return report.headed(by: dashboard(for: report), in: room).interrupted(if: interrupted == true, in: room)
     }
 }
 

@@ -31,7 +31,8 @@ struct TradeoffPage {
             sections: [
                 Report.Section(
                     "Failover downtime versus false failovers",
-                    [curve.map(Report.Block.figure) ?? .table(numbers)]),
+                    [curve.map(Report.Block.figure) ?? .table(numbers)]
+                ).prominent(),
                 causes,
             ])
     }
