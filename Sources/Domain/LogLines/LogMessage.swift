@@ -94,22 +94,42 @@ package struct LogMessage: Sendable, Hashable {
         let key: Int = key(of: UnsafeBufferPointer(rebasing: cursor.bytes[min(cursor.position, cursor.bytes.count)...]))
         for pattern in (isWarning ? warningIndex : noticeIndex)[key] where pattern.hasLiteralStart(at: cursor) {
             if pattern.literalCount == pattern.bytes.count { return pattern.message }
-            var message: LogMessage = pattern.message ?? unknown
-            var shown: [UInt8]?
-            guard message.match(pattern.bytes[...], cursor, &shown) else { continue }
-            if pattern.message == nil { return nil }
-            shown = []
-            shown?.reserveCapacity(128)
-            _ = message.match(pattern.bytes[...], cursor, &shown)
-            message.text = String(decoding: shown ?? [], as: UTF8.self)
-            return message
+            guard matches(pattern.bytes[...], at: cursor) else { continue }
+            return pattern.message?.capturing(pattern.bytes[...], at: cursor)
         }
         return isWarning ? unknown : nil
     }
 
-    /// Captures values only if `shown` is not nil, so that a mismatch allocates nothing.
-    private mutating func match(
-        _ pattern: ArraySlice<UInt8>, _ start: ByteCursor, _ shown: inout [UInt8]?
+    /// The message with the values and the text of a line that matches its pattern.
+    private func capturing(_ pattern: ArraySlice<UInt8>, at start: ByteCursor) -> LogMessage {
+        var message: LogMessage = self
+        var shown: [UInt8] = []
+        shown.reserveCapacity(128)
+        _ = Self.matches(pattern, at: start) { symbol, begin, cursor in
+            switch symbol {
+            case UInt8(ascii: "^"):
+                if cursor.position > begin, kind == .clearedReplica { shown += ": ".utf8 }
+                if kind == .bufferOverflow { shown += "...".utf8 }
+            case UInt8(ascii: "@"):
+                message.node = cursor.text(from: begin)
+                shown += cursor.bytes[begin..<begin + 8]
+            case UInt8(ascii: "%"), UInt8(ascii: "#"):
+                message.value = cursor.text(from: begin)
+                shown += cursor.bytes[begin..<cursor.position]
+            case UInt8(ascii: "~"): shown += cursor.bytes[begin..<cursor.position]
+            default: shown.append(symbol)
+            }
+        }
+        message.text = String(decoding: shown, as: UTF8.self)
+        return message
+    }
+
+    /// Whether a line has the form of a pattern. It allocates nothing.
+    ///
+    /// - Parameter visit: gets each symbol of the pattern, the position at which its bytes begin, and a cursor at their
+    ///   end.
+    private static func matches(
+        _ pattern: ArraySlice<UInt8>, at start: ByteCursor, visit: (UInt8, Int, ByteCursor) -> Void = { _, _, _ in }
     ) -> Bool {
         var cursor: ByteCursor = start
         for position in pattern.indices {
@@ -117,30 +137,20 @@ package struct LogMessage: Sendable, Hashable {
             switch pattern[position] {
             case UInt8(ascii: "^"):
                 let part = pattern[(position + 1)...].prefix { $0 != UInt8(ascii: "^") }
-                var nothing: [UInt8]?
-                while !cursor.isAtEnd, !match(part, cursor, &nothing) { cursor.position += 1 }
-                if cursor.position > begin, kind == .clearedReplica { shown?.append(contentsOf: ": ".utf8) }
-                if kind == .bufferOverflow { shown?.append(contentsOf: "...".utf8) }
+                while !cursor.isAtEnd, !matches(part, at: cursor) { cursor.position += 1 }
             case UInt8(ascii: "@"):
                 guard cursor.skip(while: { $0.isHexDigit }) == 40 else { return false }
-                if shown != nil { node = cursor.text(from: begin) }
-                shown?.append(contentsOf: cursor.bytes[begin..<begin + 8])
             case UInt8(ascii: "%"), UInt8(ascii: "#"):
                 guard cursor.skipValue(isAddress: pattern[position] == UInt8(ascii: "%")) else { return false }
-                if shown != nil { value = cursor.text(from: begin) }
-                shown?.append(contentsOf: cursor.bytes[begin..<cursor.position])
             case UInt8(ascii: "~"):
                 let count: Int = cursor.skip { $0.isLetter }
                 let word = cursor.bytes[begin..<cursor.position]
-                let isName: Bool = Self.names.contains {
-                    $0.count == count && $0.elementsEqual(word) { $0 == $1 | 0x20 }
-                }
+                let isName: Bool = names.contains { $0.count == count && $0.elementsEqual(word) { $0 == $1 | 0x20 } }
                 guard isName else { return false }
-                shown?.append(contentsOf: word)
             case let byte:
                 guard cursor.take(character: byte) else { return false }
-                shown?.append(byte)
             }
+            visit(pattern[position], begin, cursor)
         }
         return true
     }

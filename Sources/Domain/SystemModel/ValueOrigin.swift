@@ -17,6 +17,14 @@ package enum ValueOrigin: Sendable {
     /// The beginning of the source of a value from a history.
     package static let historyPrefix: String = "history: "
 
+    /// The beginning of the source of `environment.load`, if `import` has measured it.
+    package static let importedLoadPrefix: String = "INFO commandstats, watched"
+
+    /// Whether `import` has written one measurement both as a workload's writes and as `environment.load`.
+    package static func isOneImport(writes: String, load: String) -> Bool {
+        writes.hasPrefix("live:") && load.hasPrefix(importedLoadPrefix)
+    }
+
     package init(_ source: String?) {
         switch source {
         case nil, Environment.Provenance.defaultSource: self = .omitted

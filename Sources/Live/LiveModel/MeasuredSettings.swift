@@ -49,7 +49,7 @@ struct MeasuredSettings {
     mutating func addLoad(_ writes: Double, masters: Int, seconds: Double) {
         add(
             "load", \.load, writes / Double(max(1, masters)),
-            "INFO commandstats, watched for \(Int(seconds.rounded())) s")
+            "\(ValueOrigin.importedLoadPrefix) for \(Int(seconds.rounded())) s")
     }
 
     private mutating func add(

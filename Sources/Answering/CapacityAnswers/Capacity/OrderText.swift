@@ -110,8 +110,16 @@ struct OrderText {
             order.summary = resyncRemedy ?? noOrder
             if resyncRemedy != nil { order.outcome = .nothingHelps }
         }
-        if let resyncRemedy, order.summary != resyncRemedy { order.details.insert(resyncRemedy, at: 0) }
+        if let resyncRemedy, !leadsWithRemedy { order.details.insert(resyncRemedy, at: 0) }
         return order
+    }
+
+    /// There is no order, so the remedy for an endless resync is the summary.
+    private var leadsWithRemedy: Bool {
+        switch purchase {
+        case .nothingNeeded(nil), .noSizes: resyncRemedy != nil
+        default: false
+        }
     }
 
     private func sentences(_ parts: [String?]) -> String { parts.compactMap(\.self).joined(separator: " ") }
@@ -163,7 +171,7 @@ struct OrderText {
             {
                 return (order.summary, [])
             }
-            if order.smaller != nil || order.summary == resyncRemedy { return (order.summary, []) }
+            if order.smaller != nil || leadsWithRemedy { return (order.summary, []) }
             return (
                 nil,
                 isDecided || order.outcome == .nothingHelps

@@ -74,7 +74,7 @@ extension LoadedModel {
         if let source = demand.source(of: "writes") {
             let isWorkloadRateHigher = demand.writes.value > load * Double(model.shape.masters)
             // An import has written the same measurement to both files, and only the workload is measured again.
-            let isCopy = source.hasPrefix("live:") && loadSource.hasPrefix("INFO commandstats, watched")
+            let isCopy = ValueOrigin.isOneImport(writes: source, load: loadSource)
             let yieldsToHistory =
                 source.hasPrefix(ValueOrigin.historyPrefix)
                 && (ValueOrigin(loadSource).yieldsToHistory

@@ -8,6 +8,9 @@ package import SystemModel
 
 /// A real cluster run by the lab: its servers, their addresses and the commands sent to them.
 ///
+/// `Trial` turns a `Scenario` into signals, commands and the nftables rules of a `LabNetwork`. `TrialProgress` finds
+/// the milestones in the servers' logs, and `WriteProbe` measures stalls.
+///
 /// `close` must be called. If this process exits without it, `LabDirectory` still ends the servers.
 package actor LabCluster {
     package let binary: ServerBinary
