@@ -87,7 +87,7 @@ test-slow test-all: test-build test-dependencies
 
 # The check makes it an error to import a module that the target does not declare. It changes no compiler flag.
 test-build: dependencies
-	packaging/swiftpm build --build-tests --explicit-target-dependency-import-check error
+	REHEARSE_SLOW_TESTS=1 packaging/swiftpm build --build-tests --explicit-target-dependency-import-check error
 
 ## answers: Regenerate the pinned answers, the output in the manual, and the schemas.
 answers: test-build

@@ -66,6 +66,8 @@ func settings(optimised: Bool = false) -> [SwiftSetting] {
     flags += ["-Xfrontend", "-enable-single-module-llvm-emission"]
     // Debug information and the compiler's checks of its own output only slow the build down.
     flags += ["-Xfrontend", "-gnone", "-Xfrontend", "-disable-llvm-verify", "-Xfrontend", "-sil-verify-none"]
+    // So do the hash of a module's code, which rarely spares a later build any work, and the index of its locations.
+    flags += ["-Xfrontend", "-disable-incremental-llvm-codegen", "-avoid-emit-module-source-info"]
     // `-Xfrontend` takes precedence over the `-Onone` that packaging/swiftpm passes for all modules. That flag also
     // turns off the inlining across modules (CMO), which `-O` would imply.
     flags += optimised ? ["-O", "-Xfrontend", "-O", "-Xfrontend", "-enable-default-cmo"] : ["-Onone"]
@@ -97,13 +99,15 @@ func c(_ name: String) -> Target {
     .target(name: name, path: path(name), cSettings: isForDebugger ? [] : [.unsafeFlags(["-O2"])])
 }
 
+/// - Parameter slow: the target has a folder `Slow`, whose suites become a target of their own.
 func tests(
-    _ name: String, in layer: String, _ dependencies: [Target.Dependency], resources: [Resource] = []
+    _ name: String, in layer: String, _ dependencies: [Target.Dependency], resources: [Resource] = [],
+    slow: Bool = false
 ) -> Target {
-    let shared: [Target.Dependency] = ["OperatingSystem", "TestTraits"]
+    let shared: [Target.Dependency] = ["OperatingSystem", "TestSupport"]
     return .testTarget(
-        name: name, dependencies: dependencies + shared, path: "Tests/\(layer)/\(name)", resources: resources,
-        swiftSettings: settings())
+        name: name, dependencies: dependencies + shared, path: "Tests/\(layer)/\(name)", exclude: slow ? ["Slow"] : [],
+        resources: resources, swiftSettings: settings())
 }
 
 let package = Package(
@@ -530,9 +534,10 @@ let package = Package(
         .executableTarget(
             name: "measure-capacity", dependencies: ["CapacityChecks", "Capacity"], path: path("measure-capacity"),
             swiftSettings: settings()),
-        // The traits that mark slow suites, and the path of the checkout.
+        // The path of the checkout, and a writer of scripts.
         .target(
-            name: "TestTraits", dependencies: ["OperatingSystem"], path: "Tests/TestTraits", swiftSettings: settings()),
+            name: "TestSupport", dependencies: ["OperatingSystem"], path: "Tests/TestSupport", swiftSettings: settings()
+        ),
         tests("OperatingSystemTests", in: "Foundations", []),
         tests("ParallelismTests", in: "Foundations", ["Parallelism"]),
         tests("DiscreteEventTests", in: "Foundations", ["DiscreteEvent", "Statistics"]),
@@ -546,42 +551,54 @@ let package = Package(
         .target(
             name: "ScratchModels", dependencies: ["ModelFile", "Scenarios", "SavedText"], path: "Tests/ScratchModels",
             swiftSettings: settings()),
-        tests("ModelFileTests", in: "Input", ["Findings", "Patching", "ScratchModels"]),
+        tests("ModelFileTests", in: "Input", ["Findings", "Patching", "ScratchModels"], slow: true),
         tests("FindingsTests", in: "Analysis", ["Findings", "ScratchModels"]),
         tests(
             "ClusterModelTests", in: "Simulation", ["Experiments", "Scenarios"],
-            resources: [.copy("Truth")]),
+            resources: [.copy("Truth")], slow: true),
         tests("LogTests", in: "Analysis", ["LogExports", "LogIncidents", "LogLines", "SavedText"]),
         tests("RESPTests", in: "Live", ["RESP"]),
-        tests("RedisClientTests", in: "Live", ["RedisClient"]),
+        tests("RedisClientTests", in: "Live", ["RedisClient"], slow: true),
         tests("RecordingTests", in: "Domain", ["Recording"]),
         tests("FlightRecorderTests", in: "Live", ["FlightRecorder"]),
         tests("StatusServerTests", in: "Live", ["StatusServer"]),
-        tests("LiveClusterTests", in: "Live", ["LiveCluster"]),
+        tests("LiveClusterTests", in: "Live", ["LiveCluster"], slow: true),
         tests("LiveModelTests", in: "Live", ["LiveModel", "Patching", "ScratchModels"]),
-        tests("RequestTapTests", in: "Live", ["RequestTap"]),
-        tests("LabTests", in: "Live", ["Lab", "Scenarios"]),
-        tests("ReplayTests", in: "Analysis", ["ClusterAnswers", "Replay", "ScratchModels"]),
-        tests("AdviceTests", in: "Analysis", ["ClusterAnswers", "ScratchModels"]),
-        tests("AvailabilityTests", in: "Analysis", ["ClusterAnswers", "ScratchModels"]),
-        tests("ExperimentTests", in: "Simulation", ["Experiments", "Scenarios"]),
-        tests("CapacityTests", in: "Analysis", ["CapacityChecks", "LiveCapacity", "ScratchModels"]),
-        tests("SurvivalTests", in: "Domain", ["ClusterAnswers", "ScratchModels"]),
-        tests("LoadedClusterTests", in: "Analysis", ["CapacityAnswers", "ClusterAnswers", "ScratchModels"]),
-        tests("PlannerTests", in: "Analysis", ["ClusterAnswers", "WhatIfAnswers"]),
+        tests("RequestTapTests", in: "Live", ["RequestTap"], slow: true),
+        tests("LabTests", in: "Live", ["Lab", "Scenarios"], slow: true),
+        tests("ReplayTests", in: "Analysis", ["ClusterAnswers", "Replay", "ScratchModels"], slow: true),
+        tests("AdviceTests", in: "Analysis", ["ClusterAnswers", "ScratchModels"], slow: true),
+        tests("AvailabilityTests", in: "Analysis", ["ClusterAnswers", "ScratchModels"], slow: true),
+        tests("ExperimentTests", in: "Simulation", ["Experiments", "Scenarios"], slow: true),
+        tests("CapacityTests", in: "Analysis", ["CapacityChecks", "LiveCapacity", "ScratchModels"], slow: true),
+        tests("SurvivalTests", in: "Domain", ["ClusterAnswers", "ScratchModels"], slow: true),
+        tests(
+            "LoadedClusterTests", in: "Analysis", ["CapacityAnswers", "ClusterAnswers", "ScratchModels"], slow: true),
+        tests("PlannerTests", in: "Analysis", ["ClusterAnswers", "WhatIfAnswers"], slow: true),
         tests("ApplyTests", in: "Live", ["Apply"]),
-        tests("AccountingTests", in: "Input", ["ClusterAnswers", "ScratchModels"], resources: [.copy("trial.sh")]),
-        tests("SchemaTests", in: "Output", ["Results"], resources: [.copy("validate.py")]),
+        tests(
+            "AccountingTests", in: "Input", ["ClusterAnswers", "ScratchModels"], resources: [.copy("trial.sh")],
+            slow: true),
+        tests("SchemaTests", in: "Output", ["Results"], resources: [.copy("validate.py")], slow: true),
         tests("IncidentTests", in: "Simulation", ["Experiments", "Scenarios"]),
-        tests("ReportTests", in: "Output", ["Reports"], resources: [.copy("OldResults")]),
+        tests("ReportTests", in: "Output", ["Reports"], resources: [.copy("OldResults")], slow: true),
         tests("AlternativesTests", in: "Analysis", ["Requests", "ScratchModels"]),
-        tests("FieldChangesTests", in: "Analysis", ["FieldChanges", "Findings", "ScratchModels"]),
+        tests("FieldChangesTests", in: "Analysis", ["FieldChanges", "Findings", "ScratchModels"], slow: true),
         tests("DesignTests", in: "Analysis", ["Design"]),
         tests(
             "CommandTests", in: "CLI", ["Commands", "ScratchModels"],
-            resources: [.copy("Answers")]),
+            resources: [.copy("Answers")], slow: true),
     ]
 )
+
+// The slow suites are a third of the time to compile the tests, so only REHEARSE_SLOW_TESTS=1 builds them.
+if Context.environment["REHEARSE_SLOW_TESTS"] != nil {
+    package.targets += package.targets.filter { $0.exclude.contains("Slow") }.map { fast in
+        .testTarget(
+            name: "Slow\(fast.name)", dependencies: [.byName(name: fast.name)], path: fast.path.map { "\($0)/Slow" },
+            swiftSettings: settings())
+    }
+}
 
 // SwiftPM rebuilds a target only if a direct dependency has changed. Tests import indirect ones too, and would crash
 // with the old layout of their types. So each test target depends on all of them.

@@ -41,9 +41,9 @@ jobs:
           path: .build
           key: tests-${{ hashFiles('Package.*', 'Makefile') }}-${{ github.sha }}
           restore-keys: tests-${{ hashFiles('Package.*', 'Makefile') }}-
+      - run: make dependencies && swift test
       - run: make test-build build
       - run: .ci/warnings
-      - run: swift test
       - run: make trials-test REHEARSE=.build/install-debug/rehearse
 
   slow-tests:

@@ -4,7 +4,7 @@ import ModelFile
 import Planning
 import Survival
 import SystemModel
-import TestTraits
+import TestSupport
 
 @testable import Studies
 

@@ -8,7 +8,7 @@ import RedisCluster
 import Runbook
 import ScratchModels
 import SystemModel
-import TestTraits
+import TestSupport
 import Testing
 
 @testable import Alternatives

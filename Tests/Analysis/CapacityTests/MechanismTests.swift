@@ -38,7 +38,7 @@ struct MechanismTests {
 
     @Test("Under always, writes that arrive during a commit share the next one", arguments: [20.0, 300.0, 2000.0])
     func always(writes: Double) throws {
-        let study = LoadTests.study(LoadTests.setup(reads: 0, writes: writes, appendFsync: .always))
+        let study = PlainLoad.study(PlainLoad.setup(reads: 0, writes: writes, appendFsync: .always))
         let simulated = try #require(study.answers()).commitsPerSecond
         // A round trip of 0.2 ms, 0.03 ms of the server's time and 1 ms of its disk's.
         let formula = AppendOnlyCommits.always(groups: writes, seconds: 1.23e-3)

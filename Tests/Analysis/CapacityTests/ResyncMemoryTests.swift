@@ -10,7 +10,7 @@ struct ResyncMemoryTests {
     private func model(
         _ settings: [String] = [], writes: Double = 500, _ change: (inout Demand) -> Void = { _ in }
     ) throws -> CapacityModel {
-        try PlanTests.model(set: ["engine=redis:7.0", "appendonly=yes", "replica-lazy-flush=yes"] + settings) {
+        try ReferenceCapacity.model(set: ["engine=redis:7.0", "appendonly=yes", "replica-lazy-flush=yes"] + settings) {
             demand in
             demand = Demand()
             (demand.keys, demand.writes) = (.init(3e6), .init(3 * writes))

@@ -5,7 +5,7 @@ import Recording
 import RedisCluster
 import Scenarios
 import SystemModel
-import TestTraits
+import TestSupport
 
 /// Records a simulated cluster as a recorder records a real one: it polls each node at an interval, with its own phase,
 /// and records the differences.

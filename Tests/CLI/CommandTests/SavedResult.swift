@@ -6,6 +6,9 @@ import Reports
 
 /// A result's JSON, and the other forms of it, made in this process.
 struct SavedResult {
+    /// The folder of the answers that `make answers` writes.
+    static let pinned: URL = Tool.package.appending(path: "Tests/CLI/CommandTests/Answers")
+
     let json: String
     let file: ResultFile
 
@@ -15,7 +18,7 @@ struct SavedResult {
     }
 
     init(pinned name: String) throws {
-        try self.init(String(contentsOf: PinnedAnswerTests.directory.appending(path: "\(name).json"), encoding: .utf8))
+        try self.init(String(contentsOf: Self.pinned.appending(path: "\(name).json"), encoding: .utf8))
     }
 
     /// The output of `rehearse report`.

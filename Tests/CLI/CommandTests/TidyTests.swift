@@ -5,18 +5,32 @@ import Testing
 @Suite("Source code conventions")
 struct TidyTests {
     struct File: Sendable {
-        var path: String
-        var lines: [Substring]
+        let path: String
+        let lines: [Substring]
+        private let text: Substring
+
+        init(path: String, text: String) {
+            self.path = path
+            self.text = text[...]
+            lines = text.utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false).map(Substring.init)
+        }
 
         /// The module that a file under Sources belongs to.
         var module: String { String(path.split(separator: "/")[2]) }
         var isSource: Bool { path.hasPrefix("Sources/") }
 
-        /// The lines without `//` comments, numbered from 1.
-        var code: [(number: Int, text: Substring)] {
-            lines.enumerated().map { index, line in
-                (index + 1, line.range(of: "//").map { line[..<$0.lowerBound] } ?? line)
+        /// The lines that contain a word, numbered from 1.
+        func lines(with word: String) -> [(number: Int, text: Substring)] {
+            guard text.has(word) else { return [] }
+            return lines.indices.filter { lines[$0].has(word) }.map { ($0 + 1, lines[$0]) }
+        }
+
+        /// The same without `//` comments.
+        func code(with word: String) -> [(number: Int, text: Substring)] {
+            lines(with: word).map { number, line in
+                (number, line.range(of: "//").map { line[..<$0.lowerBound] } ?? line)
             }
+            .filter { $0.text.has(word) }
         }
     }
 
@@ -27,8 +41,7 @@ struct TidyTests {
             let found = FileManager.default.enumerator(atPath: root.path)?.compactMap { $0 as? String } ?? []
             for name in found.sorted() where name.hasSuffix(".swift") {
                 guard let text = try? String(contentsOf: root.appending(path: name), encoding: .utf8) else { continue }
-                files.append(
-                    File(path: "\(top)/\(name)", lines: text.split(separator: "\n", omittingEmptySubsequences: false)))
+                files.append(File(path: "\(top)/\(name)", text: text))
             }
         }
         return files
@@ -59,7 +72,7 @@ struct TidyTests {
             ranks[file.module] = rank
         }
         for file in sources {
-            for line in file.lines.prefix(40) where line.contains("import ") && !line.contains("//") {
+            for line in file.lines.prefix(40) where line.has("import ") && !line.has("//") {
                 let imported = String(line.split(separator: " ").last ?? "")
                 #expect(ranks[imported, default: 0] <= ranks[file.module, default: 0], "\(file.path): \(line)")
                 if file.path.hasPrefix("Sources/Output/"), let rank = ranks[imported] {
@@ -80,15 +93,21 @@ struct TidyTests {
     func functionLength() throws {
         let opening = /^( *)(?:[a-z@()]+ )*(?:func |init[?(<]|deinit|subscript|var [^=]*\{$)/
         for file in TidyTests.files {
-            for (start, line) in file.lines.enumerated() {
-                guard !line.hasSuffix("}"), let match = try opening.prefixMatch(in: line) else { continue }
-                let end = file.lines[start...].firstIndex { $0 == match.1 + "}" }
+            // A regular expression is slow, so it gets only the lines that may begin a long function.
+            let starts: [Int] = ["func ", "init", "subscript", "var "].flatMap(file.lines(with:)).map { $0.number - 1 }
+            for start in Set(starts).sorted() where !file.lines[start].hasSuffix("}") {
+                let line: Substring = file.lines[start]
+                guard !line.has("var ") || line.hasSuffix("{") || line.has("(") else { continue }
+                let closing: Substring = line.prefix { $0 == " " } + "}"
+                let isClosing: (Substring) -> Bool = { $0.utf8.count == closing.utf8.count && $0 == closing }
+                guard let end = file.lines[start...].firstIndex(where: isClosing), end - start >= 60,
+                    let match = try opening.prefixMatch(in: line)
+                else { continue }
                 // A protocol requirement has no closing brace of its own.
-                let next = file.lines[(start + 1)...].firstIndex {
-                    (try? opening.prefixMatch(in: $0)) != nil && $0.hasPrefix(match.1)
+                let hasNext: Bool = try file.lines[(start + 1)..<end].contains {
+                    try opening.prefixMatch(in: $0) != nil && $0.hasPrefix(match.1)
                 }
-                guard let end, end < next ?? .max else { continue }
-                #expect(end - start < 60, "\(file.path):\(start + 1): \(end - start + 1) lines")
+                #expect(hasNext, "\(file.path):\(start + 1): \(end - start + 1) lines")
             }
         }
     }
@@ -96,9 +115,8 @@ struct TidyTests {
     @Test("No line is wider than 120 columns")
     func width() throws {
         let manifest = try String(contentsOf: Tool.package.appending(path: "Package.swift"), encoding: .utf8)
-        let lines = manifest.split(separator: "\n", omittingEmptySubsequences: false)
-        for file in TidyTests.files + [File(path: "Package.swift", lines: lines)] {
-            for (index, line) in file.lines.enumerated() where line.count > 120 {
+        for file in TidyTests.files + [File(path: "Package.swift", text: manifest)] {
+            for (index, line) in file.lines.enumerated() where line.utf8.count > 120 && line.count > 120 {
                 Issue.record("\(file.path):\(index + 1): \(line.count) columns")
             }
         }
@@ -114,10 +132,11 @@ struct TidyTests {
                 ".shuffled()", "SystemRandomNumberGenerator", "ProcessInfo", "FileManager",
             ] + (TidyTests.modelTargets.contains(target) ? ["Foundation"] : [])
         for file in TidyTests.files where file.isSource && file.module == target {
-            for (number, text) in file.code {
+            for word in forbidden {
                 // A longer name, such as CivilDate, is not Foundation's Date.
-                let plain = text.contains("Date(") ? String(text.replacing(/\wDate\(/, with: "")) : String(text)
-                for word in forbidden where plain.contains(word) { Issue.record("\(file.path):\(number): \(word)") }
+                for (number, text) in file.code(with: word) where text.replacing(/\wDate\(/, with: "").has(word) {
+                    Issue.record("\(file.path):\(number): \(word)")
+                }
             }
         }
     }
@@ -127,7 +146,9 @@ struct TidyTests {
         let call = /(?:^|[^A-Za-z_.])(?:print|debugPrint|dump)\(/
         let tools = ["Commands", "rehearse-bench", "measure-capacity"]
         for file in TidyTests.files where file.isSource && !tools.contains(file.module) {
-            for (number, text) in file.code where text.contains(call) { Issue.record("\(file.path):\(number): prints") }
+            for (number, text) in ["rint(", "dump("].flatMap(file.code(with:)) where text.contains(call) {
+                Issue.record("\(file.path):\(number): prints")
+            }
         }
     }
 
@@ -139,7 +160,7 @@ struct TidyTests {
     func imports(target: String, allowed: [String]) throws {
         let statement = /^(?:[a-z@_]+ )*import (?:struct |enum |class |func )?([A-Za-z_]+)/
         for file in TidyTests.files where file.isSource && file.module == target {
-            for line in file.lines {
+            for (_, line) in file.lines(with: "import ") {
                 guard let match = try statement.prefixMatch(in: line) else { continue }
                 #expect(allowed.contains(String(match.1)), "\(file.path) imports \(match.1)")
             }
@@ -149,7 +170,7 @@ struct TidyTests {
     @Test("Only tests bypass access control")
     func testableImports() {
         for file in TidyTests.files where file.isSource {
-            for (number, text) in file.code where text.contains("@testable") {
+            for (number, _) in file.code(with: "@testable") {
                 Issue.record("\(file.path):\(number): @testable")
             }
         }
@@ -158,7 +179,7 @@ struct TidyTests {
     @Test("The program imports only the essentials of Foundation, because the rest adds 45 MB")
     func foundation() {
         for file in TidyTests.files where file.isSource && !file.path.hasPrefix("Sources/Tools/") {
-            for line in file.lines.prefix(60) where line.contains("import ") && line.contains(" Foundation") {
+            for line in file.lines.prefix(60) where line.has("import ") && line.has(" Foundation") {
                 #expect(line.contains(" FoundationEssentials"), "\(file.path): \(line)")
             }
         }
@@ -169,8 +190,8 @@ struct TidyTests {
         // The strings are split, so that this file does not match them.
         let marks = ["TO" + "DO:", "TO" + "DO(", "// TO" + "DO", "FIX" + "ME", "XX" + "X:", "HA" + "CK"]
         for file in TidyTests.files {
-            for (index, line) in file.lines.enumerated() {
-                for mark in marks where line.contains(mark) { Issue.record("\(file.path):\(index + 1): \(mark)") }
+            for mark in marks {
+                for (number, _) in file.lines(with: mark) { Issue.record("\(file.path):\(number): \(mark)") }
             }
         }
     }
@@ -180,9 +201,14 @@ struct TidyTests {
         // The string is split, so that this file does not match it.
         let mark = ".dis" + "abled("
         for file in TidyTests.files where !file.isSource {
-            for (number, text) in file.code where text.contains(mark) {
+            for (number, _) in file.code(with: mark) {
                 Issue.record("\(file.path):\(number): \(mark)")
             }
         }
     }
+}
+
+extension Substring {
+    /// `contains`, by bytes, which is much faster.
+    fileprivate func has(_ word: String) -> Bool { strstr(String(self), word) != nil }
 }

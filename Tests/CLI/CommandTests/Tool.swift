@@ -1,7 +1,7 @@
 import Commands
 import Foundation
 import OperatingSystem
-import TestTraits
+import TestSupport
 import Testing
 
 /// The tool as a user sees it: arguments, two streams and a status.

@@ -4,7 +4,7 @@ import RedisCluster
 import SavedText
 import ScratchModels
 import SystemModel
-import TestTraits
+import TestSupport
 import Testing
 
 @testable import InputFields

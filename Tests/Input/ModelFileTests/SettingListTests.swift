@@ -3,7 +3,7 @@ import Foundation
 import SavedText
 import ScratchModels
 import SystemModel
-import TestTraits
+import TestSupport
 import Testing
 
 @testable import ModelFile

@@ -1,7 +1,7 @@
 import Foundation
 import Recording
 import RedisCluster
-import TestTraits
+import TestSupport
 
 extension Recording.Entry {
     var server: ObservedServer? { if case .server(let server) = self { server } else { nil } }

@@ -1,6 +1,6 @@
 import Foundation
 import Synchronization
-import TestTraits
+import TestSupport
 import Testing
 
 @testable import LiveCluster

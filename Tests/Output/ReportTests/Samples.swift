@@ -1,6 +1,6 @@
 import Foundation
 import Results
-import TestTraits
+import TestSupport
 import Testing
 
 @testable import Reports

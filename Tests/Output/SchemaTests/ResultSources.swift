@@ -1,5 +1,5 @@
 import Foundation
-import TestTraits
+import TestSupport
 
 extension Checkout {
     static let resultSources = root.appending(path: "Sources/Output/Results")

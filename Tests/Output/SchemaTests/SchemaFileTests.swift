@@ -1,6 +1,6 @@
 import Foundation
 import Results
-import TestTraits
+import TestSupport
 import Testing
 
 /// `make answers` regenerates the files, and git shows what has changed.

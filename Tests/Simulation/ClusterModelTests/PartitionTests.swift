@@ -2,7 +2,7 @@ import Foundation
 import ModelFile
 import Quantities
 import SystemModel
-import TestTraits
+import TestSupport
 import Testing
 
 @testable import ClusterModel

@@ -2,7 +2,7 @@ import ModelFile
 import Quantities
 import Scenarios
 import SystemModel
-import TestTraits
+import TestSupport
 import Testing
 
 @testable import ClusterModel

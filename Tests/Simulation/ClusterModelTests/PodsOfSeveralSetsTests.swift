@@ -2,7 +2,7 @@ import Foundation
 import Kubernetes
 import ModelFile
 import SystemModel
-import TestTraits
+import TestSupport
 import Testing
 
 @testable import ClusterModel

@@ -2,7 +2,7 @@ import Foundation
 import ModelFile
 import Scenarios
 import SystemModel
-import TestTraits
+import TestSupport
 
 @testable import ClusterModel
 

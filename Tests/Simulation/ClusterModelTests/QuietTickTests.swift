@@ -2,7 +2,7 @@ import Foundation
 import ModelFile
 import RedisCluster
 import Scenarios
-import TestTraits
+import TestSupport
 import Testing
 
 @testable import ClusterModel

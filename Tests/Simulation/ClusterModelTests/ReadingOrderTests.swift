@@ -3,7 +3,7 @@ import ModelFile
 import RedisCluster
 import Scenarios
 import SystemModel
-import TestTraits
+import TestSupport
 import Testing
 
 @testable import ClusterModel

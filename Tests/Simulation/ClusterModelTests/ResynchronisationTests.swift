@@ -4,7 +4,7 @@ import Quantities
 import Randomness
 import RedisCluster
 import SystemModel
-import TestTraits
+import TestSupport
 import Testing
 
 @testable import ClusterModel

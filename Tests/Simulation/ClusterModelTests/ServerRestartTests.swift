@@ -1,7 +1,7 @@
 import ModelFile
 import Scenarios
 import SystemModel
-import TestTraits
+import TestSupport
 import Testing
 
 @testable import ClusterModel

@@ -3,7 +3,7 @@ import ModelFile
 import Randomness
 import RedisCluster
 import SystemModel
-import TestTraits
+import TestSupport
 import Testing
 
 @testable import ClusterModel

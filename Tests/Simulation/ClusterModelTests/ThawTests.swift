@@ -3,7 +3,7 @@ import ModelFile
 import Quantities
 import RedisCluster
 import SystemModel
-import TestTraits
+import TestSupport
 import Testing
 
 @testable import ClusterModel

@@ -8,7 +8,7 @@ import RedisCluster
 import Scenarios
 import Statistics
 import SystemModel
-import TestTraits
+import TestSupport
 import Testing
 
 @testable import ClusterModel

@@ -4,7 +4,7 @@ import ModelFile
 import Quantities
 import Scenarios
 import SystemModel
-import TestTraits
+import TestSupport
 import Testing
 
 /// A shipped model with its scenario, quick to run.

@@ -4,7 +4,7 @@ import Foundation
 import ModelFile
 import Scenarios
 import SystemModel
-import TestTraits
+import TestSupport
 import Testing
 
 @Suite("Attributing downtime to servers")

@@ -2,7 +2,7 @@ import Foundation
 import ModelFile
 import Scenarios
 import SystemModel
-import TestTraits
+import TestSupport
 import Testing
 
 /// The shipped incidents: every scenario of every model under models/incidents.

@@ -1,0 +1,76 @@
+import Foundation
+import Reports
+import Testing
+
+@testable import CommandTests
+
+@Suite("run and timeline in a terminal")
+struct RunScreenTests {
+    private func screen(_ result: SavedResult, _ room: Report.Room = .narrow) -> [String] {
+        TerminalPage(result.file.result.report(in: room)).lines(width: 100)
+    }
+
+    private func run(_ arguments: String...) throws -> String {
+        try Tool.run(["run", Tool.twoNodes, "--runs", "3"] + arguments).prose
+    }
+
+    @Test(arguments: [Tool.twoNodes, "models/valkey-three-zones", "models/session-cache"])
+    func everyScenarioFitsOneScreen(model: String) throws {
+        let listing = try Tool.run("scenarios", model, "-o", "json").object()
+        for name in try #require(listing["scenarios"] as? [[String: Any]]).compactMap({ $0["name"] as? String }) {
+            // Twelve runs add the best fix.
+            let runs = ["lose-worker", "drain"].contains(name) ? "12" : "2"
+            let lines = screen(try SavedResult(Tool.run("run", model, name, "--runs", runs, "-o", "json").output))
+            #expect(
+                lines.count <= 30 && lines.allSatisfy { $0.count <= 80 || $0.contains("  rehearse ") },
+                "\(lines.joined(separator: "\n"))")
+            #expect(!lines.contains { $0.contains(/\s-\s\s+-/) }, "\(name)")
+        }
+    }
+
+    @Test(arguments: [("run-pod", "preStop:"), ("run-placements", "kubectl delete pod")])
+    func scriptsNeedWideOutput(name: String, script: String) throws {
+        let result = try SavedResult(pinned: name)
+        #expect(!screen(result).joined().contains(script) && screen(result, .wide).joined().contains(script))
+    }
+
+    @Test func aRestartThatComesFirstIsExplained() throws {
+        #expect(try run("kill-master").contains("to restart the container"))
+        #expect(try !run("lose-pod").contains("restarts before"))
+    }
+
+    @Test func anEmptyWorkerIsMentioned() throws {
+        let scratch = try Scratch()
+        let spare = try scratch.write("spare.yaml", "{apiVersion: v1, kind: Node, metadata: {name: spare}}")
+        #expect(try run(spare, "lose-worker", "--set", "scenario.node=spare").contains("No server runs on spare"))
+        #expect(try !run("lose-worker").contains("No server runs"))
+    }
+
+    @Test func aStepOfThePlanIsNotSimulated() throws {
+        let text = try run("drain", "--with", "pdb")
+        #expect(text.contains("These figures are for today's cluster") && !text.contains("in turn"), "\(text)")
+        #expect(text.contains("Next rehearse what-if \(Tool.twoNodes) pdb "))
+    }
+
+    @Test func aForcedStepIsKeptOrReported() throws {
+        let text: String = try run("delete-master", "--with", "failback,aof")
+        #expect(text.contains(/Next .* failback/) && text.contains("The step aof is left out"), "\(text)")
+    }
+
+    @Test func aRestrictedSearchSaysSo() throws {
+        let scratch = try Scratch()
+        let text: String = try run("lose-nfs", "--patch", scratch.url.appending(path: "fix").path)
+        #expect(text.contains("No allowed step helps"), "\(text)")
+    }
+
+    @Test func aLongFaultEnds() throws {
+        let text = try run("nfs-stall", "--set", "scenario.for=10min", "-o", "wide")
+        #expect(text.contains(/has recovered within 750s +100/), "\(text)")
+    }
+
+    @Test func aTimelineExplainsWhyWritesResumeLate() throws {
+        let text = try Tool.run("timeline", Tool.twoNodes, "drain").output
+        #expect(text.contains("cluster_state:ok, the last at") && text.contains("which restarted at"), "\(text)")
+        #expect(text.contains("At the end of the simulated 15 min,"))
+    }
+}
