@@ -14,6 +14,7 @@ import SystemModel
 import Testing
 
 @testable import ClusterAnswers
+@testable import LoadedClusterTests
 @testable import Requests
 
 struct WorkloadVerdictTests {

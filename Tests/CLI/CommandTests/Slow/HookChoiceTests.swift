@@ -1,6 +1,8 @@
 import Foundation
 import Testing
 
+@testable import CommandTests
+
 @Suite("The hook's choice among several replicas")
 struct HookChoiceTests {
     /// A master with the replicas `a` and `b`, and a failed one. Those in STOPPING have begun their own hooks, those in

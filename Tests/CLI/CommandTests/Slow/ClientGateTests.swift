@@ -1,6 +1,8 @@
 import Foundation
 import Testing
 
+@testable import CommandTests
+
 @Suite("The gate and the steps for clients")
 struct ClientGateTests {
     /// - Parameter clients: the field of each server's report; nil leaves the reports out.

@@ -13,6 +13,7 @@ import Survival
 import SystemModel
 import Testing
 
+@testable import AvailabilityTests
 @testable import Runbook
 
 @Suite("Operators by released version")

@@ -1,6 +1,8 @@
 import Foundation
 import Testing
 
+@testable import CommandTests
+
 @Suite("check, place and advise report zones as well as workers")
 struct ZoneCommandTests {
     /// Six pods on six workers, w0 to w5, in zones a, b, c, a, b, c. redis-4 is in the same zone as its master,

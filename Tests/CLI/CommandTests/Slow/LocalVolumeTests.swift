@@ -1,6 +1,8 @@
 import Foundation
 import Testing
 
+@testable import CommandTests
+
 @Suite("Local volumes, and the PodDisruptionBudget that they need")
 struct LocalVolumeTests {
     private static let local: String = storageClass("local", "rancher.io/local-path")

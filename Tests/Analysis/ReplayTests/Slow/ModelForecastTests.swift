@@ -7,6 +7,8 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import ReplayTests
+
 @Suite("Forecasts that a recording can rule out, and timings that it supplies")
 struct ModelForecastTests {
     private static let timeout: String = "cluster-node-timeout=1000"

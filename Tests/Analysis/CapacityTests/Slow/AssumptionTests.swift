@@ -6,6 +6,7 @@ import SystemModel
 import Testing
 
 @testable import Capacity
+@testable import CapacityTests
 @testable import LiveCapacity
 
 @Suite("Measurements beat assumptions, and open assumptions leave a limit undecided")

@@ -9,6 +9,7 @@ import Survival
 import SystemModel
 import Testing
 
+@testable import AdviceTests
 @testable import ClusterAnswers
 @testable import Planning
 @testable import Requests

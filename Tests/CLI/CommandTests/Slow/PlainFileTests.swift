@@ -1,6 +1,8 @@
 import Foundation
 import Testing
 
+@testable import CommandTests
+
 @Suite("Manifests as people keep them")
 struct PlainFileTests {
     /// Without Nodes, pods or a namespace.
