@@ -50,6 +50,11 @@ package struct WrittenFile: Equatable {
 
     init(lines: [Line]) { self.lines = lines }
 
+    var isEmpty: Bool { original == nil && lines.isEmpty }
+
+    /// Not even the first word is known.
+    var beginsWithUnknownLine: Bool { lines.first.map { !$0.isKnown && $0.text.hasPrefix("$") } ?? false }
+
     /// The approximate memory use in bytes, with 100 for overhead.
     var size: Int { lines.reduce(100) { $0 + $1.text.utf8.count } }
 

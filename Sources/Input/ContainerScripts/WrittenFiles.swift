@@ -229,6 +229,8 @@ package struct WrittenFiles {
             if appends { change(path, by: call) { $0.noteUnsupportedEdit(call.text) } } else { forget(path) }
             return
         }
+        // A loop that fills a file with unknown lines is a filter, like envsubst.
+        if call.command.loops > 0, text.beginsWithUnknownLine, self[path]?.isEmpty == true { return forget(path) }
         let added = appends ? inliningOriginal(text) : text
         change(path, by: call, appending: appends ? added : nil) { file in
             guard let added else { return file.noteUnsupportedEdit(call.text) }

@@ -123,6 +123,23 @@ struct PackagedServerTests {
         #expect(conf.nodeTimeout == 8000 && !conf.requireFullCoverage && conf.appendOnly && conf.savePoints)
     }
 
+    @Test func aClaimForNodesConfHoldsNoData() throws {
+        let model = try ScratchModel()
+        let resource: String = OperatorManifests.redisCluster([OperatorManifests.storage[1]])
+        try model.write(resource, to: "kubernetes/all.yaml")
+        let files: [ServerFiles] = try #require(try model.read().model.kubernetes?.files)
+        #expect(files.map(\.identity) == [.volume, .volume] && files.map(\.dataset) == [.container, .container])
+    }
+
+    @Test func aFileThatALoopCopies() throws {
+        let loop = #"while read -r line; do echo "${line//A/$B}"; done < /conf/redis.conf > /tmp/r.conf"#
+        let model = try SmallManifests.model(
+            container: "command: [bash, -c, '\(loop); exec redis-server /tmp/r.conf'], \(Self.data)",
+            pod: Self.volumes, objects: [Self.conf])
+        #expect(try model.read().model.conf.nodeTimeout == 4000)
+        #expect(try notes(model).first?.hasPrefix("the manifests don't show the contents of /tmp/r.conf;") == true)
+    }
+
     /// A file that an init container writes into an emptyDir is not in any manifest.
     @Test func filesMadeInThePod() throws {
         let model = try SmallManifests.model(

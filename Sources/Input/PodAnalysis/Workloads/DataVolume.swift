@@ -166,8 +166,8 @@ struct ServerPaths {
         let owner = path.dropLast().last ?? "library"
         if image.contains("bitnami") { return "/bitnami/\(image.contains("valkey") ? "valkey" : "redis")/data" }
         let isRegistryHost = owner.contains(".") || owner.contains(":")
-        let isOfficial = ["library", "valkey", "redis"].contains(owner) || isRegistryHost
-        return isOfficial && ["redis", "valkey", "redis-stack-server"].contains(name) ? "/data" : nil
+        let isKnownOwner = ["library", "valkey", "redis", "opstree"].contains(owner) || isRegistryHost
+        return isKnownOwner && ["redis", "valkey", "redis-stack-server"].contains(name) ? "/data" : nil
     }
 
     /// The innermost mount that contains a path.
