@@ -55,6 +55,14 @@ struct GitOpsTests {
         #expect(warnings.map { "\($0.location) \($0.instead)" } == ["f.yaml:2:1 did you mean servers.affinity?"])
     }
 
+    @Test func aValueThatEqualsItsFallbackIsUsed() throws {
+        let defaults = try documents("tag: ''\nunused: 1")[0]
+        let warnings = UnusedValues(try documents("tag: '8.0'\nunused: 2"), defaults: defaults).warnings { text in
+            text.contains("8.0x") ? "image: redis:8.0x" : "image: redis:8.0"
+        }
+        #expect(warnings.map(\.what) == ["unused changes nothing in the rendered chart"])
+    }
+
     @Test(arguments: ["main.tf", "pasted.txt"])
     func terraform(name: String) throws {
         let files = try ScratchModel()

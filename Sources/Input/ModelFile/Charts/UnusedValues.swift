@@ -16,7 +16,7 @@ package struct UnusedValues {
     /// The user's keys whose values differ from the chart's defaults.
     private let keys: [Key]
 
-    /// Each key costs one run of Helm, so only this many are tried, the unknown ones first.
+    /// Each key costs one or two runs of Helm, so only this many are tried, the unknown ones first.
     private static let maxKeys = 24
 
     /// - Parameters:
@@ -47,7 +47,7 @@ package struct UnusedValues {
         }
     }
 
-    /// Renders the chart without each key in turn, and warns if the result stays the same.
+    /// Renders the chart without each key in turn, and with another value. Warns if the result stays the same.
     ///
     /// - Parameter render: the chart with these values alone; nil if Helm refuses them.
     package func warnings(render: (String) -> String?) -> [Diagnostic] {
@@ -57,12 +57,18 @@ package struct UnusedValues {
         }
         // Lines that differ between two renderings of the same values hold random passwords or certificates.
         let stable = first.indices.filter { first[$0] == second[$0] }
+        func rendersTheSame(with value: Fragment?, at key: Key) -> Bool {
+            var values: Fragment = merged
+            values[at: key.path] = value
+            guard let other = lines(values), other.count == first.count else { return false }
+            return stable.allSatisfy { other[$0] == first[$0] }
+        }
         return keys.prefix(Self.maxKeys).compactMap { key in
-            var valuesWithoutKey = merged
-            valuesWithoutKey[at: key.path] = nil
-            guard let without = lines(valuesWithoutKey), without.count == first.count,
-                stable.allSatisfy({ without[$0] == first[$0] })
-            else { return nil }
+            guard rendersTheSame(with: nil, at: key) else { return nil }
+            // The value may equal the one that a template falls back to.
+            if let text = merged[at: key.path]?.text, !rendersTheSame(with: Self.value(unlike: text), at: key) {
+                return nil
+            }
             return Diagnostic(
                 at: key.location,
                 "\(YAMLNode.shortened(key.path.joined(separator: "."))) changes nothing in the rendered chart",
@@ -70,6 +76,11 @@ package struct UnusedValues {
                 instead: likelyLocation(of: key).map { "did you mean \(PrintableText.line(of: $0))?" }
                     ?? "turn on the feature that uses it, or delete it")
         }
+    }
+
+    private static func value(unlike text: String) -> Fragment {
+        if let isTrue = Bool(text) { return .plain("\(!isTrue)") }
+        return Int32(text).map { .plain("\(Int($0) + 1)") } ?? .string(text + "x")
     }
 
     /// The chart's first key of the same name, or else a similar one beside it.
