@@ -7,8 +7,11 @@ struct LeftoverCauses {
     let search: PlanSearch
     let result: PlanSearch.Result
     let offer: Plan.WorkerOffer?
+    /// The obstacle to a repair without which the plan takes no other step.
+    let blockedRepair: String?
 
     func cause(of miss: Deficit, in check: Check) throws(Interrupted) -> Plan.Leftover.Cause {
+        if let blockedRepair { return .unwritable(blockedRepair) }
         func cures(_ kind: Proposal.Kind) -> Bool {
             if case .event(_, .drifts) = miss { return kind == .failback || kind.traits.stage == .layout }
             return miss.kind.map(kind.traits.cures.contains) ?? true

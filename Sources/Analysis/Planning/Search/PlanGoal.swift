@@ -29,6 +29,14 @@ package struct PlanGoal: Sendable {
         kinds.union(kinds.flatMap(\.companions).filter { !skipped.contains($0) })
     }
 
+    /// Skips every step besides repairs and those that the user insists on.
+    var withOnlyRepairs: PlanGoal {
+        var goal: PlanGoal = self
+        let others: [Proposal.Kind] = Proposal.Kind.allCases.filter { $0.traits.stage != .repair }
+        goal.skipped.formUnion(Set(others).subtracting(withCompanions(forced)))
+        return goal
+    }
+
     /// Whether a miss is worth new workers: it is DOWN, or it fails a condition of the user's own.
     func isEssential(_ miss: Deficit) -> Bool {
         switch miss {

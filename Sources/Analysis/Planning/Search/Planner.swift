@@ -15,12 +15,18 @@ package final class Planner: Sendable {
     package let today: Assessment
     let goal: PlanGoal
     let pool: CandidatePool
+    /// Why the servers can't get the claims without which they don't survive a restart; nil if they can, or need none.
+    private let blockedRepair: String?
 
     /// - Parameter year: today's year, if the caller has one already.
     package init(_ today: Assessment, goal: PlanGoal = PlanGoal(), year: YearOutlook? = nil, reader: any PatchReader) {
         self.today = today
-        self.goal = goal.withProbeFixes(for: today.model).withinWorkers(of: today.state)
         pool = CandidatePool(today, year: year ?? YearOutlook(today), reader)
+        blockedRepair = pool.builder.obstacleToVitalClaims
+        // Other steps would restart such servers, or buy workers for a cluster that has to be created again.
+        self.goal =
+            blockedRepair == nil
+            ? goal.withProbeFixes(for: today.model).withinWorkers(of: today.state) : goal.withOnlyRepairs
     }
 
     /// The cheapest steps that meet the goal, as far as that is possible without harm.
@@ -181,7 +187,8 @@ package final class Planner: Sendable {
             if case .event(let kind) = check { plan.events += try candidate.events(examiner.sample(kind)) }
             if let trade = grade.tradeOff { plan.trades.append(trade) }
             guard let miss = grade.miss else { continue }
-            let causes = LeftoverCauses(goal: goal, search: search, result: result, offer: offer)
+            let causes = LeftoverCauses(
+                goal: goal, search: search, result: result, offer: offer, blockedRepair: blockedRepair)
             plan.left.append(Plan.Leftover(deficit: miss, cause: try causes.cause(of: miss, in: check)))
         }
         let missing: Set<Proposal.Kind> = goal.forced.subtracting(candidate.recipe.kinds)

@@ -101,6 +101,16 @@ final class FixBuilder: Sendable {
     /// Why the files can't take a fix; nil if they can, or if it was not tried.
     func obstacle(to kind: Proposal.Kind) -> String? { obstacles.withLock { $0[kind] } }
 
+    /// Why an operator's resource can't get claims, if its servers lose nodes.conf in a restart and then can't rejoin.
+    var obstacleToVitalClaims: String? {
+        guard let deployment = today.kubernetes, deployment.resource != nil,
+            deployment.clusterOperator?.rejoinsServers != true,
+            deployment.files.contains(where: { $0.identity < .worker }),
+            sequence(Recipe(kinds: [.ownClaims])).fixes.isEmpty
+        else { return nil }
+        return obstacle(to: .ownClaims)
+    }
+
     func isPlainEdit(_ fix: Proposal) -> Bool { reader.isPlainEdit(fix.files) }
 
     /// Builds the sequence without the recipe's last kind, and appends that kind's fix. A fix that is withheld is left

@@ -195,10 +195,11 @@ struct KeyTable: Sendable {
 }
 
 extension OperatorRelease {
-    /// The fields that keep nodes.conf on a claim, which only a new resource accepts; nil if there are none.
+    /// The fields that keep all files on claims, which only a new resource accepts; nil if there are none.
     var claimFields: String? {
         if kind == .valkeyOperator { return "persistence" }
-        return has(.nodeConfVolume) ? "storage.nodeConfVolume: true and a nodeConfVolumeClaimTemplate" : nil
+        guard has(.nodeConfVolume) else { return nil }
+        return "persistenceEnabled: true, storage.nodeConfVolume: true and both claim templates"
     }
 }
 

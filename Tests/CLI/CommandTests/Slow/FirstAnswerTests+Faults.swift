@@ -119,7 +119,10 @@ extension FirstAnswerTests {
               storage:
                 volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}}
             """
-        let text: String = try run("app --runs 8", servers: resource).output
-        #expect(text.contains("WARNING: applying this") && !text.contains("--patch"), "\(text)")
+        let answer: Tool.Result = try run("app --runs 8", servers: resource)
+        #expect(answer.prose.contains("with persistenceEnabled: true, storage.nodeConfVolume"), "\(answer.output)")
+        #expect(["\nPlan", "--patch", "at least 6 workers"].allSatisfy { !answer.output.contains($0) })
+        let forced: String = try run("app --runs 8 --with anti-affinity", servers: resource).output
+        #expect(forced.contains("WARNING: applying this") && !forced.contains("--patch"), "\(forced)")
     }
 }
