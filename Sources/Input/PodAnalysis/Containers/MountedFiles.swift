@@ -209,8 +209,11 @@ extension RedisSetFinder {
 
     /// The ConfigMap values that an include refers to: those mounted there, or one of that name in the including
     /// ConfigMap. Nil if there is none.
+    ///
+    /// - Parameter main: the ConfigMap and key of the main file. An absolute path at which it is not mounted is another
+    ///   file, even if the name is the same.
     func included(
-        _ pattern: String, from map: String, in container: Container, of set: StatefulSet
+        _ pattern: String, from map: String, main: String, in container: Container, of set: StatefulSet
     ) -> [IncludedFile]? {
         let name = pattern.split(separator: "/").last.map(String.init) ?? pattern
         let isPattern = ShellPattern.isOne(pattern)
@@ -221,6 +224,7 @@ extension RedisSetFinder {
             let entries = data(of: mapToSearch, set.namespace)?.entries ?? []
             matches = entries.filter { RedisConfText.matches($0.key, name) }.sorted { $0.key < $1.key }
                 .map { (mapToSearch, $0.key, $0.value) }
+            if !isPattern, pattern.hasPrefix("/") { matches.removeAll { "\($0.map)/\($0.key)" == main } }
         }
         guard !matches.isEmpty else { return nil }
         return matches.map { IncludedFile(path: "\($0.map)/\($0.key)", text: text($0.node, ofConfigMap: $0.map)) }

@@ -298,7 +298,7 @@ package struct PodConfigurationReader {
     private mutating func read(_ text: RedisConfText, at path: String, from map: String) {
         let expanded = text.withIncludes(at: path, finder.log) { pattern in
             guard start.writtenFile(pattern) != nil else {
-                return finder.included(pattern, from: map, in: container, of: set)
+                return finder.included(pattern, from: map, main: path, in: container, of: set)
             }
             return lines(ofFile: pattern).map { lines in
                 var text = RedisConfText(lines: lines, at: commandLocation, origin: Self.scriptOrigin)

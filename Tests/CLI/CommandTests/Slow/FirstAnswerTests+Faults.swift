@@ -85,7 +85,7 @@ extension FirstAnswerTests {
 
     @Test func anOperatorCreatesAnEmptyClusterAgain() throws {
         let text: String = try run("what-if app restart-all --runs 4", servers: OperatorManifests.redisCluster()).output
-        #expect(text.contains("keys lost") && !text.contains("until you act"), "\(text)")
+        #expect(text.contains("All keys are lost") && !text.contains("until you act"), "\(text)")
     }
 
     @Test func anOperatorsClusterWithoutVolumesIsToldToGetThem() throws {
