@@ -192,10 +192,11 @@ venv-dependencies:
 package-dependencies:
 	@command -v python3 >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=python3
 
+# The lock lets targets that run at the same time take turns.
 system-packages:
 	@command -v apt-get >/dev/null || { echo "install $(PACKAGES) with your package manager" >&2; exit 1; }
 	@if [ "$$(id -u)" = 0 ]; then as_root=; else as_root=sudo; fi; \
-	echo "Installing with $${as_root:+sudo }apt-get: $(PACKAGES)"; \
+	echo "Installing with $${as_root:+sudo }apt-get: $(PACKAGES)"; exec 9<Makefile; flock 9; \
 	log=$$($$as_root apt-get update -qq 2>&1 && \
 		$$as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $(PACKAGES) 2>&1) || \
 	{ printf '%s\n' "$$log" >&2; exit 1; }

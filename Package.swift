@@ -83,11 +83,18 @@ func module(_ name: String, _ dependencies: [Target.Dependency] = [], resources:
     .target(name: name, dependencies: dependencies, path: path(name), resources: resources, swiftSettings: settings())
 }
 
-/// Code that runs for each event or run of a simulation, for each message of a live cluster, or for each character of
-/// the input. It is optimised in every configuration, because one answer takes millions of events. Use `precondition`
-/// there: `assert` does nothing.
+/// Code that runs for each event or run of a simulation, or for each byte of the input. It is optimised in every
+/// configuration, because one answer takes millions of events. Use `precondition` there: `assert` does nothing.
 func optimised(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
     .target(name: name, dependencies: dependencies, path: path(name), swiftSettings: settings(optimised: true))
+}
+
+/// Code that loops over servers, sizes or replies, but not over events. Swift's optimiser gives it nearly all of its
+/// speed, and LLVM's would only take a fifth longer to compile it.
+func specialised(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
+    let flags: [SwiftSetting] = isForDebugger ? [] : [.unsafeFlags(["-Xfrontend", "-disable-llvm-optzns"])]
+    return .target(
+        name: name, dependencies: dependencies, path: path(name), swiftSettings: settings(optimised: true) + flags)
 }
 
 /// A C library of the system, from the Debian package of that name.
@@ -159,19 +166,19 @@ let package = Package(
         // Kubernetes' rules as functions of objects: scheduler, binder, controllers.
         optimised("Kubernetes", ["Indirection", "Randomness"]),
         // The user's validated input: topology, environment and scenario.
-        optimised(
+        specialised(
             "SystemModel",
             ["DiscreteEvent", "Indirection", "JSON", "Kubernetes", "Parallelism", "Quantities", "RedisCluster"]),
         // Whether a cluster survives a fault, given what is known about it.
-        optimised("Survival", ["Kubernetes", "RedisCluster", "SystemModel"]),
+        specialised("Survival", ["Kubernetes", "RedisCluster", "SystemModel"]),
         // A plan as typed steps, and the controller that carries it out. No I/O.
-        optimised("Rollouts", ["Kubernetes", "RedisCluster", "SystemModel", "Wording"]),
+        specialised("Rollouts", ["Kubernetes", "RedisCluster", "SystemModel", "Wording"]),
         // The steps of a fix, as commands to paste and as steps of a plan, and the hooks and jobs that fixes add.
         module(
             "Runbook", ["Kubernetes", "RedisCluster", "Rollouts", "Survival", "SystemModel", "Wording"],
             resources: ["helm", "failback", "places"].map { .embedInCode("Scripts/\($0).sh") }),
         // Observations of a live cluster, as a value and as a file of JSON lines.
-        optimised("Recording", ["JSON", "RedisCluster"]),
+        specialised("Recording", ["JSON", "RedisCluster"]),
         // Parses saved or pasted text into trees with source positions, or reports errors by line.
         optimised("SavedText", ["CCrypto", "CYAML", "RedisCluster"]),
         // Traces a container's commands to the servers that they start and the files that they write.
@@ -255,7 +262,7 @@ let package = Package(
         // A server's event loop under load, request by request.
         optimised("LoadSimulator", ["ClusterModel", "DiscreteEvent", "Randomness", "RedisCluster", "SystemModel"]),
         // Required and available capacity: memory, files, traffic, threads, and simulated load.
-        optimised(
+        specialised(
             "Capacity",
             [
                 "ClusterModel", "DiscreteEvent", "Indirection", "Kubernetes", "LoadSimulator", "Randomness",
@@ -293,7 +300,7 @@ let package = Package(
                 "SystemModel",
             ]),
         // The verdict and the durations of each fault, from runs that are simulated once and on demand.
-        optimised(
+        specialised(
             "Assessment",
             [
                 "Capacity", "ClusterModel", "DiscreteEvent", "Indirection", "Kubernetes", "Parallelism", "Quantities",
@@ -352,14 +359,14 @@ let package = Package(
         // Bytes in, values out: RESP2 and RESP3. No I/O.
         optimised("RESP"),
         // One connection to one server: sockets by Dispatch, TLS, AUTH, timeouts.
-        optimised("RedisClient", ["COpenSSL", "OperatingSystem", "RESP"]),
+        specialised("RedisClient", ["COpenSSL", "OperatingSystem", "RESP"]),
         // The retained history of a cluster, and its metrics. No I/O.
         module(
             "FlightRecorder", ["Kubernetes", "Recording", "RedisCluster", "RedisText", "Survival", "SystemModel"]),
         // Pages and metrics over HTTP, on one thread.
         module("StatusServer", ["CEvent", "COpenSSL"]),
         // Finds, follows and polls a live cluster's nodes. Only reads.
-        optimised("LiveCluster", ["OperatingSystem", "RESP", "Recording", "RedisClient", "RedisCluster"]),
+        specialised("LiveCluster", ["OperatingSystem", "RESP", "Recording", "RedisClient", "RedisCluster"]),
         // A live cluster's numbers for sizing, from its servers or from Prometheus.
         module(
             "LiveCapacity",

@@ -44,6 +44,9 @@ class Cluster:
             "CASE_FOLDER": folder,
             "WAIT_SECONDS": "120",
             "REDIRECT_SECONDS": "2",
+            # kubectl starts thousands of times, and spends a sixth of its time on threads and garbage collection.
+            "GOGC": "off",
+            "GOMAXPROCS": "1",
         }
         for part in ("manifests", "chart"):
             shutil.copytree(TESTS / part, folder / part)
