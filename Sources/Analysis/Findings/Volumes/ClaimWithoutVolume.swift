@@ -58,6 +58,6 @@ extension ClusterVolumes {
         return Finding(
             .claimWithoutVolume, .problem, "persistentvolumeclaim/\(claim.name)",
             "it matches no PersistentVolume: \(reason)",
-            advice: "add a matching volume (200M and 200Mi differ), or change the claim")
+            advice: "add a matching volume, or change the claim's size or storageClassName")
     }
 }

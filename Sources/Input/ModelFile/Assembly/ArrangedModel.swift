@@ -53,10 +53,12 @@ struct ArrangedModel {
             creation.needsAll(of: model.shape.nodes), let pending = PendingPods(of: model),
             (2...8).allSatisfy({ PendingPods(of: model, seed: $0) != nil })
         else { return }
+        let remedy: String =
+            pending.lacksVolume ? "add a PersistentVolume, or set a storageClassName that creates one," : "add a worker"
         let finding = Finding(
             .failedCreation, .problem, creation.owner ?? "cluster",
             "it can't create the cluster: \(pending.firstName) stays Pending",
-            advice: "add a worker or a volume for \(pending.firstName), which stays Pending (\(pending.reason))",
+            advice: "\(remedy) for \(pending.firstName), which stays Pending (\(pending.reason))",
             causing: .noCreation)
         notes.findings.append(finding)
         model.defect = finding.defect

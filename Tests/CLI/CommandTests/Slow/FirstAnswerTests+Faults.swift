@@ -75,6 +75,24 @@ extension FirstAnswerTests {
         #expect(text.contains("needs IP addresses") == isInDoubt, "\(text)")
     }
 
+    @Test func podsWithoutVolumesAreNotToldToGetWorkers() throws {
+        let hosts: String = (0..<6).map { "redis-\($0).redis:6379" }.joined(separator: " ")
+        let job: String = """
+            kind: Job
+            metadata: {name: create}
+            spec:
+              template:
+                spec:
+                  containers:
+                    - name: create
+                      image: redis:7.2
+                      command: [sh, -c, "redis-cli --cluster create \(hosts) --cluster-replicas 1 --cluster-yes"]
+            """
+        let servers: String = Self.servers.replacing("accessModes:", with: "storageClassName: '', accessModes:")
+        let text: String = try run("check app", beside: job, servers: servers).prose
+        #expect(text.contains("add a PersistentVolume, or set") && !text.contains("add a worker"), "\(text)")
+    }
+
     @Test func valuesWithoutTheirChartAskForIt() throws {
         let scratch = try Scratch()
         try scratch.write("app/values.yaml", "cluster: {nodes: 6}\n")
