@@ -70,6 +70,8 @@ package struct ShardLoad: Sendable, Equatable {
     package var snapshotBytes = 0.0
     /// The time to write a snapshot to the volume.
     package var saveSeconds = 0.0
+    /// Its master's forks for snapshots and rewrites of the AOF.
+    package var forksPerSecond: Double = 0
     /// The part of a full resync in which the replica loads the received file; nil if unknown.
     package var loadingFraction: Double?
     /// Bytes per second that resyncs share.
@@ -82,6 +84,9 @@ package struct ShardLoad: Sendable, Equatable {
     package var resyncFailure: ResyncFailure?
 
     package init() {}
+
+    /// The mean time from a random moment until its master has no child that writes a snapshot or an AOF.
+    package var meanWaitForChild: Double { min(1, forksPerSecond * saveSeconds) * saveSeconds / 2 }
 }
 
 extension SystemModel {

@@ -14,6 +14,8 @@ package struct ReshardingTime: Sendable {
     private let roundTrip: Double
     private let save: Double
     private let fsync: Double
+    /// A server has one child at a time, so an atomic migration waits for a snapshot or a rewrite on its source.
+    private let waitForChild: Double
 
     /// The default of `--cluster-pipeline`.
     private static let keysPerCall: Double = 10
@@ -31,6 +33,7 @@ package struct ReshardingTime: Sendable {
         let onNFS = 4 * environment.nfs.rtt.mean + environment.nfs.commit.mean
         save = (model.isOnNFS ? onNFS : environment.process.packetCost.mean) / 1e9
         fsync = (model.isOnNFS ? onNFS : environment.disk.sync.mean) / 1e9
+        waitForChild = model.shardLoads.map(\.meanWaitForChild).max() ?? 0
     }
 
     package func seconds(toMove slots: Int, _ method: MigrationMethod, masters: Int) -> Double {
@@ -40,7 +43,7 @@ package struct ReshardingTime: Sendable {
             // The source's child, the network and the target work side by side. The target runs a command per key.
             let sending = bytesPerSlot / min(server.snapshotRate, bandwidth)
             let applying = bytesPerSlot / server.loadRate + keysPerSlot * server.commandTime
-            return Self.atomicSetUp + Double(slots) * max(sending, applying)
+            return Self.atomicSetUp + waitForChild + Double(slots) * max(sending, applying)
         }
         // clusterManagerMoveSlot: two SETSLOTs open a slot, a GETKEYSINSLOT finds it empty, and a SETSLOT on each
         // master closes it. Each batch of keys takes a GETKEYSINSLOT, a MIGRATE, and the source's RESTOREs.

@@ -117,6 +117,7 @@ package struct WorkloadModel: Sendable {
         if model.isOnNFS { load.storageBandwidth = hardware.storageBandwidth }
         let saveSeconds = max(memory.childSeconds, load.snapshotBytes / load.storageBandwidth)
         load.saveSeconds = min(saveSeconds, DatasetTimes.longest / 1e9)
+        load.forksPerSecond = master.forksPerSecond
         load.limits = memory.streamLimits(memoryLimit: isSizedByMemoryLimit ? nil : capacity.site.memoryLimit)
         load.unreadLimit = resync.bufferOnMaster
         guard resync.seconds > resync.freeingSeconds else { return load }
