@@ -172,7 +172,7 @@ let package = Package(
         // Whether a cluster survives a fault, given what is known about it.
         specialised("Survival", ["Kubernetes", "RedisCluster", "SystemModel"]),
         // A plan as typed steps, and the controller that carries it out. No I/O.
-        specialised("Rollouts", ["Kubernetes", "RedisCluster", "SystemModel", "Wording"]),
+        specialised("Rollouts", ["Indirection", "Kubernetes", "RedisCluster", "SystemModel", "Wording"]),
         // The steps of a fix, as commands to paste and as steps of a plan, and the hooks and jobs that fixes add.
         module(
             "Runbook", ["Kubernetes", "RedisCluster", "Rollouts", "Survival", "SystemModel", "Wording"],

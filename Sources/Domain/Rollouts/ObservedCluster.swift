@@ -1,3 +1,4 @@
+package import Indirection
 package import RedisCluster
 
 /// A call to a cluster that failed. It may still have taken effect.
@@ -21,7 +22,7 @@ package struct ObservedCluster: Sendable {
         package var name: String
         /// Nil if the pod does not exist, or if the cluster does not run on Kubernetes.
         package var pod: Pod?
-        package var reply: Result<ServerStatus, CallFailure>
+        @Indirect package var reply: Result<ServerStatus, CallFailure>
 
         package init(name: String, pod: Pod?, reply: Result<ServerStatus, CallFailure>) {
             self.name = name
@@ -163,7 +164,7 @@ package struct ServerStatus: Sendable {
     package var previousHistory: PreviousHistory = .unknown
     /// The fields of INFO that grow while it writes, receives or loads a full resync.
     package var resyncCounters: [String: Int64] = [:]
-    package var contents = ShardContents()
+    @Indirect package var contents = ShardContents()
     /// The AOF is on, and its first rewrite has succeeded.
     package var hasAOF: Bool = false
     package var usedMemory: Int64 = 0

@@ -160,9 +160,9 @@ final class FaultyDriver: RolloutDriver {
 
     private func checkReplicas(_ cluster: ObservedCluster) {
         let statuses = cluster.servers.compactMap(\.status)
-        let bare = statuses.count { master in
-            master.ownsSlots && !statuses.contains { $0.master == master.id && $0.isInSync }
-        }
+        let followed: [NodeName] = statuses.compactMap { $0.isInSync ? $0.master : nil }
+        let bare = statuses.count { $0.ownsSlots && !followed.contains($0.id) }
+        guard bare > 1 else { return }
         // During a handover, the old and the new master of one shard may both claim its slots.
         let twice = statuses.count(where: \.ownsSlots) - Set(statuses.compactMap(\.slots.first)).count
         if bare - twice > 1, violations.isEmpty { violations.append("\(bare) shards have no replica in sync") }
