@@ -14,13 +14,18 @@ struct RunScreenTests {
         try Tool.run(["run", Tool.twoNodes, "--runs", "3"] + arguments).prose
     }
 
-    @Test(arguments: [Tool.twoNodes, "models/valkey-three-zones", "models/session-cache"])
+    /// `ReportTests` runs the scenarios of the other shipped models.
+    static let models: [String] = [Tool.twoNodes, "models/valkey-three-zones", "models/session-cache"]
+
+    @Test(arguments: models)
     func everyScenarioFitsOneScreen(model: String) throws {
         let listing = try Tool.run("scenarios", model, "-o", "json").object()
         for name in try #require(listing["scenarios"] as? [[String: Any]]).compactMap({ $0["name"] as? String }) {
             // Twelve runs add the best fix.
             let runs = ["lose-worker", "drain"].contains(name) ? "12" : "2"
-            let lines = screen(try SavedResult(Tool.run("run", model, name, "--runs", runs, "-o", "json").output))
+            let run = try Tool.run("run", model, name, "--runs", runs, "-o", "json")
+            let lines = screen(try SavedResult(run.output))
+            #expect(run.status == 0 && lines.contains { $0.hasPrefix("Why ") }, "\(name): \(run.errors)")
             #expect(
                 lines.count <= 30 && lines.allSatisfy { $0.count <= 80 || $0.contains("  rehearse ") },
                 "\(lines.joined(separator: "\n"))")
