@@ -39,13 +39,10 @@ class ControlPlane:
     def launch(self, program, options):
         with open(self.tools.parent / f"{program}.log", "w") as log:
             command = [self.tools / "kubernetes/bin" / program, *options.split()]
-            # With a second thread and frequent garbage collection, these programs need more CPU time.
-            variables = {"GOMAXPROCS": "1", "GOGC": "400"}
-            self.processes.append(subprocess.Popen(command, cwd=self.folder, env=variables, stdout=log, stderr=log))
+            self.processes.append(subprocess.Popen(command, cwd=self.folder, stdout=log, stderr=log))
 
     def write_credentials(self):
-        key = "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key.pem"
-        request = f"openssl req -x509 {key} -out cert.pem -subj /CN=test -addext"
+        request = "openssl req -x509 -newkey rsa:2048 -nodes -keyout key.pem -out cert.pem -subj /CN=test -addext"
         command = [*request.split(), f"subjectAltName=IP:{self.address}"]
         subprocess.run(command, cwd=self.folder, check=True, capture_output=True)
         self.context = ssl.create_default_context(cafile=self.folder / "cert.pem")

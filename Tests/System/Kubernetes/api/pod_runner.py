@@ -9,7 +9,7 @@ import threading
 import traceback
 
 # kubectl exec is the only call that needs a kubelet. The first line counts the calls.
-KUBECTL = """call=$*; echo "${call%%'\n'*}" >>"$CASE_FOLDER/kubectl.log"
+KUBECTL = """echo "$*" | head -n 1 >>"$CASE_FOLDER/kubectl.log"
 case " $* " in *" exec "*" -- "*) ;; *) exec "$TOOLS/kubernetes/bin/kubectl" "$@" ;; esac
 while [ "$1" != -- ]; do
     case $1 in pod/* | cache-*) pod=${1#pod/} ;; esac
