@@ -264,8 +264,6 @@ package final class SimulatedDriver: RolloutDriver {
         control.advance(seconds: Self.callSeconds)
     }
 
-    /// A real atomic migration overlaps with its call and the observations, and `apply` sees its end half a poll later
-    /// on average. Here the call and one observation follow it, which takes as long.
     private func move(_ slots: [Int], from source: Int, to target: Int, _ method: MigrationMethod) throws(CallFailure) {
         let movedIfInterrupted = method == .keyByKey ? slots.count / 2 : 0
         let movedCount = interruptsNextMove ? movedIfInterrupted : slots.count
@@ -281,6 +279,9 @@ package final class SimulatedDriver: RolloutDriver {
         }
         control.assignSlots(movedCount, from: source, to: target)
         openSlot = movedCount < slots.count && method == .keyByKey ? (slots[movedCount], servers) : nil
+        guard method != .keyByKey else { return }
+        // An atomic migration runs in the background, so `apply` sees its end only at the next poll.
+        control.advance(seconds: (seconds / Self.pollSeconds).rounded(.up) * Self.pollSeconds - seconds)
     }
 
     /// Passes the two settings that affect the simulation on to the simulated server.
