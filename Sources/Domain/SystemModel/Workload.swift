@@ -85,7 +85,7 @@ package struct ShardLoad: Sendable, Equatable {
 
     package init() {}
 
-    /// The mean time from a random moment until its master has no child that writes a snapshot or an AOF.
+    /// The mean seconds from a random moment until its master has no child that writes a snapshot or an AOF.
     package var meanWaitForChild: Double { min(1, forksPerSecond * saveSeconds) * saveSeconds / 2 }
 }
 

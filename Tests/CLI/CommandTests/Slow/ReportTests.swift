@@ -29,6 +29,7 @@ struct ReportTests {
             let list = try Tool.run("scenarios", "models/\(model)", "-o", "json").object()
             let scenarios = try #require(list["scenarios"] as? [[String: Any]])
             #expect(!scenarios.isEmpty)
+            // `RunScreenTests` runs the scenarios of these models.
             if RunScreenTests.models.contains("models/\(model)") { continue }
             for name in scenarios.compactMap({ $0["name"] as? String }) {
                 let run = try Tool.run("run", "models/\(model)", "--scenario", name, "--replications", "1", "--quiet")
