@@ -35,19 +35,18 @@ extension ShortAnswer {
     }
 
     private var table: String {
-        guard !rows.isEmpty else { return "" }
         let columns: Int = max(1, rows.map(\.cells.count).max() ?? 0)
+        let layout = TableLayout(
+            Report.Table(header: columns == 1 ? [] : header, rows: rows.map(\.cells), left: Set(0..<columns)))
         func wide(_ text: String) -> String { "<td colspan=\"\(columns)\">\(Markup.escaped(text))</td>" }
         let body: [String] = rows.map { row in
             let badge: String = row.label.spans.first.map { Tone($0.style).badge($0.text) } ?? ""
             let label: String = hasLabels ? "<td>\(badge)</td>" : ""
             guard !row.cells.isEmpty else { return Markup.element("tr", [label, wide(row.remark ?? "")]) }
             let remark: String? = row.remark.map { Markup.element("tr", class: "muted", ["<td></td>", wide($0)]) }
-            return Markup.element("tr", [label] + row.cells.map { Markup.text("td", $0) }) + (remark ?? "")
+            return Markup.element("tr", [label, layout.cells(row.cells)]) + (remark ?? "")
         }
-        let names: [String] = header.isEmpty || columns == 1 ? [] : (hasLabels ? [""] : []) + header
-        let head: String = Markup.group("thead", [Markup.group("tr", names.map { Markup.text("th", $0) })])
-        return Markup.element("div", class: "table", [Markup.element("table", [head, Markup.element("tbody", body)])])
+        return layout.html(rows: body, hasBadges: hasLabels)
     }
 }
 

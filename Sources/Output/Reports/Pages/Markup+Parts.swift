@@ -37,23 +37,6 @@ extension Markup {
         return "\(areComments ? "<pre>" : commandsTag)<code>\(lines.map(escaped).joined(separator: "\n"))</code></pre>"
     }
 
-    static func table(_ table: Report.Table) -> String {
-        guard !table.rows.isEmpty else { return "" }
-        func cells(_ texts: [String], isHeader: Bool) -> String {
-            texts.enumerated().map { column, cell in
-                // The class "n" (number) aligns a cell to the right.
-                let alignment = table.left.contains(column) ? "" : " class=\"n\""
-                let rest = "\(alignment)>\(escaped(cell))"
-                if isHeader { return "<th scope=\"col\"\(rest)</th>" }
-                return column == 0 ? "<th scope=\"row\"\(rest)</th>" : "<td\(rest)</td>"
-            }.joined()
-        }
-        let head = group("thead", [group("tr", [cells(table.header, isHeader: true)])])
-        let rows = table.rows.map { element("tr", [cells($0, isHeader: false)]) }
-        // Scrollable elements must be reachable by keyboard.
-        return "<div class=\"table\" tabindex=\"0\">\(element("table", [head, element("tbody", rows)]))</div>"
-    }
-
     static func badge(_ status: ClusterOverview.Status, label: String? = nil) -> String {
         Tone(status).badge(label ?? status.rawValue.uppercased())
     }

@@ -6,7 +6,8 @@ enum Stylesheet {
     static let text = [Palette.variables, document, dashboard, charts, SceneStyle.text, StoryStyle.text]
         .joined(separator: "\n")
 
-    /// A single column, which also suits narrow screens and print. Wide tables scroll separately.
+    /// A single column, which also suits narrow screens and print. On a phone, a `.stacked` table shows each row
+    /// as a short list. Other tables that don't fit scroll separately.
     /// The class `.n` is a numeric cell. `.wide` and `.narrow` are the two drawings of a chart, of which one is shown.
     private static let document = """
         *{box-sizing:border-box}
@@ -39,7 +40,12 @@ enum Stylesheet {
         thead th{color:var(--muted);font-weight:600;border-bottom-color:var(--muted)}
         .n{text-align:right}
         td.n{white-space:nowrap}
-        @media screen and (max-width:40rem){td:nth-child(n+5):last-child:not(.n){min-width:14rem}}
+        @media screen and (max-width:40rem){.stacked,.stacked>*{display:block}\
+        .stacked :is([scope=col]~th,tr>:empty,thead:has([scope]:first-child:empty)){display:none}\
+        .stacked tr{display:flex;flex-wrap:wrap;gap:0 1rem;padding:.35rem 0;border-bottom:1px solid var(--grid)}\
+        .stacked tr :is(th,td){border:0;padding:0;text-align:left;white-space:normal;overflow-wrap:anywhere}\
+        .stacked th{flex:1 1 100%;font-weight:600}.stacked td+th{flex-basis:calc(100% - 8rem)}\
+        .stacked [data-label]::before{content:attr(data-label) ": ";color:var(--muted)}}
         figure{margin:.75rem 0;break-inside:avoid}
         figcaption span{display:block;color:var(--muted);font-size:.9rem}
         figure svg{width:100%;max-width:52rem;height:auto;display:block;margin-top:.5rem}
@@ -131,7 +137,7 @@ enum Stylesheet {
         .answer{display:flex;flex-wrap:wrap;gap:0 2rem;background:var(--panel);border-radius:14px;\
         padding:.4rem 1.2rem;margin:.75rem 0}
         .answer>*{flex:1 1 26rem;min-width:0}.answer table{width:100%}
-        .answer tr:has(+.muted) td{border:0;padding-bottom:0}.answer .muted td{padding-top:0}
+        .answer tr:has(+.muted),.answer tr:has(+.muted)>*{border:0;padding-bottom:0}.answer .muted td{padding-top:0}
         .answer dl{display:grid;grid-template-columns:auto minmax(0,1fr);gap:.35rem .6rem;align-content:start;\
         margin:.9rem 0;font-size:.92rem}
         .answer dt{font-weight:700;color:var(--text)}.answer dd p{margin:0}

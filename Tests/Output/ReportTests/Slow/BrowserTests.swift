@@ -92,7 +92,7 @@ struct BrowserTests {
         let script = """
             <script>
             document.querySelectorAll('details').forEach(details => { details.open = true; });
-            const parts = [...document.querySelectorAll('html, .verdict, .tiles li, .card')];
+            const parts = [...document.querySelectorAll('html, .verdict, .tiles li, .card, .table')];
             const wide = parts.filter(part => part.scrollWidth > part.clientWidth + 1);
             const thin = [...document.querySelectorAll('.bars .track')].filter(track => track.offsetWidth < 80);
             const names = [...wide, ...thin].map(part => part.parentNode.innerText?.slice(0, 40) ?? 'the page');
