@@ -78,7 +78,7 @@ package struct DesignWriter {
             let rollout = rollout(site, deployment, loaded.model)
             let readme = PlanReadme(plan: rollout, model: loaded.model).file
             return Written(
-                files: files + [readme] + rollout.files(isRecovery: false), loaded: loaded,
+                files: files + [readme, rollout.file(isRecovery: false)], loaded: loaded,
                 policy: try Gate(nil, file: "\(folder)/\(Gate.policyName)"),
                 notes: deployment.notes, folder: folder)
         }

@@ -8,7 +8,7 @@ import Runbook
 import SavedText
 import SystemModel
 
-/// The files of a patch folder, except the plan, its launcher and its README.
+/// The files of a patch folder, except the plan and its README.
 package struct PatchLayout {
     /// A file for `kubectl patch`.
     struct Patch {

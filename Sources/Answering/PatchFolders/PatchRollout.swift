@@ -5,7 +5,6 @@ import Kubernetes
 import Manifests
 package import ModelFile
 import ModelSources
-import OperatingSystem
 package import Patching
 package import Planning
 package import Rollouts
@@ -181,26 +180,12 @@ extension RolloutPlan {
         return plan
     }
 
-    /// The plan as JSON, and a script that starts `rehearse apply` on it.
-    package func files(isRecovery: Bool) -> [PatchFolder.File] {
+    /// The plan as JSON, for `rehearse apply`.
+    package func file(isRecovery: Bool) -> PatchFolder.File {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
         guard let json = try? encoder.encode(self) else { preconditionFailure("a plan has only finite numbers") }
-        let launcher = """
-            #!/bin/sh
-            # Runs "rehearse apply" on this folder, and passes its arguments on. See README.md.
-            program=\(Phrase.shellQuoted(Invocation.ownProgram))
-            [ -x "$program" ] || program=$(command -v rehearse) ||
-              { echo 'error: rehearse is not in PATH' >&2; exit 1; }
-            [ -t 0 ] || { echo 'There is no terminal to ask on, so this script adds --yes.' >&2; set -- --yes "$@"; }
-            exec "$program" apply "$(dirname "$0")"\(isRecovery ? " --recover" : "") "$@"
-
-            """
-        let planName = isRecovery ? Self.recoveryFileName : Self.fileName
-        let launcherName = isRecovery ? PatchIndex.recoveryLauncherName : PatchIndex.launcherName
-        return [
-            .init(path: planName, text: String(decoding: json, as: UTF8.self) + "\n"),
-            .init(path: launcherName, text: launcher),
-        ]
+        let name = isRecovery ? Self.recoveryFileName : Self.fileName
+        return PatchFolder.File(path: name, text: String(decoding: json, as: UTF8.self) + "\n")
     }
 }

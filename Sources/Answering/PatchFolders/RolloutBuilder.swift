@@ -138,6 +138,6 @@ extension RolloutPlan {
         var plan = self
         let digests = applied.map { ($0.path, ObjectChange.digest(ofFile: $0.text)) }
         plan.fileDigests = Dictionary(digests) { _, last in last }
-        return applied + plan.files(isRecovery: false)
+        return applied + [plan.file(isRecovery: false)]
     }
 }

@@ -99,7 +99,7 @@ package struct PlannedPatch {
         readme.describe(rollout, benefits: benefits)
         let filesToApply = layout.files.filter { layout.changedPaths.contains($0.path) }
         let supportingFiles = layout.files.filter { !layout.changedPaths.contains($0.path) } + [readme.file]
-        let recoveryFiles = rollout.recovery?.files(isRecovery: true) ?? []
+        let recoveryFiles = rollout.recovery.map { [$0.file(isRecovery: true)] } ?? []
         let allFiles = plan.folder(applying: filesToApply) + supportingFiles + recoveryFiles
         return (allFiles, summary(of: folder, changedFiles, layout, rollout.steps))
     }

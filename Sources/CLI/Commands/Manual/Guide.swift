@@ -8,7 +8,7 @@ enum Guide: String, CaseIterable {
     case failoverTime = "failover-time"
     case capacity, measuring, compare, fixes, changes
     case pullRequests = "pull-requests"
-    case clients, availability, watch, troubleshooting, models, scenarios, settings, formats, accuracy
+    case clients, availability, watch, troubleshooting, models, scenarios, settings, formats, accuracy, changelog
 
     /// Other names that lead to a guide, because it covers their topic. Each was once a page, so none may be removed.
     static let aliases: [String: Guide] = [
@@ -31,7 +31,7 @@ enum Guide: String, CaseIterable {
         case .whatIf, .capacity, .compare, .clients, .availability, .watch, .scenarios: 1
         case .models, .settings, .formats: 5
         case .install, .tutorial, .verdicts, .yourCluster, .failoverTime, .measuring: 7
-        case .fixes, .changes, .pullRequests, .troubleshooting, .accuracy: 7
+        case .fixes, .changes, .pullRequests, .troubleshooting, .accuracy, .changelog: 7
         }
     }
 
@@ -59,6 +59,7 @@ enum Guide: String, CaseIterable {
         case .settings: "the keys of --set, with their defaults"
         case .formats: "results, recordings and exit statuses"
         case .accuracy: "validation and limitations of the simulation"
+        case .changelog: "the steps to take after an upgrade"
         }
     }
 

@@ -9,6 +9,7 @@ package import SystemModel
 package struct PatchIndex {
     package static let fileName = "rehearse.patch"
     package static let readmeName: String = "README.md"
+    /// Folders that earlier releases wrote also have these two scripts.
     package static let launcherName: String = "commands.sh"
     package static let recoveryLauncherName: String = "recover.sh"
     /// The files of a patch that describe no part of the cluster.

@@ -22,7 +22,7 @@ struct DesignCommandTests {
         let gate = try Tool.shell(
             "\"$REHEARSE\" new --policy new/rehearse.policy --no-advice --seed 77", in: scratch.url)
         #expect(gate.status == 0 && gate.errors.isEmpty, "\(gate)")
-        let files = try Tool.shell("sh -n new/commands.sh && cat new/manifests.yaml new/plan/*", in: scratch.url).output
+        let files = try Tool.shell("cat new/manifests.yaml new/plan/*", in: scratch.url).output
         let limit = try #require(design["memoryLimit"] as? String)
         for part in ["memory: \"\(limit)\"", "hand_over", "in_sync", "kind: CronJob"] {
             #expect(files.contains(part), "\(part)")

@@ -159,7 +159,7 @@ struct PatchFolderTests {
                 "dump.yaml": dump, "renamed.yaml": dump.replacing("{name: redis, ", with: "{name: other, "),
                 "moved.yaml": dump.replacing("namespace: shop", with: "namespace: test"),
             ])
-        #expect(result.output == "README.md\ncommands.sh\nrehearse.patch\nrehearse.plan\n0\n1\n1\n", "\(result)")
+        #expect(result.output == "README.md\nrehearse.patch\nrehearse.plan\n0\n1\n1\n", "\(result)")
         #expect(result.errors.contains("a patch for another cluster: the input has no server redis-0"))
         #expect(result.errors.contains("it was made for namespace shop, and the servers are in test"))
     }

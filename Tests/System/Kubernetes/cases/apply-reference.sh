@@ -15,7 +15,7 @@ on_manual_step() {
     kubectl get node node3 >/dev/null 2>&1 || add_workers node3
 }
 remember_start
-expect_no_change 0 sh fix/commands.sh --dry-run --no-forecast
+expect_no_change 0 rehearse apply fix --dry-run --no-forecast
 
 begin_fault "apply with 10 kills"
 interrupt_apply KILL KILL KILL KILL KILL KILL KILL KILL KILL KILL

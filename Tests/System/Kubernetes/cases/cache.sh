@@ -14,7 +14,7 @@ fill 30000
 ask rehearse manifests "$example/kubernetes/nodes.yaml" --set cluster.replicas-per-master=1 --set demand.keys=30k \
     --accept lost-keys --patch fix
 check "the plan leaves the roles to apply" answer '.clusters[0].fixes | any(.key == "roles")'
-begin_fault "commands.sh"
+begin_fault "apply"
 apply_patch 6
 expect_no_downtime
 check "no replica is on its master's worker" replicas_are_elsewhere

@@ -9,7 +9,7 @@ start_dns
 save_state
 input=(--chart ./chart -f values.yaml --release cache --namespace shop state.yaml nodes.txt)
 ask rehearse "${input[@]}" --goal rolling-restart --with anti-affinity,pdb,probe,failback --patch fix
-begin_fault "commands.sh"
+begin_fault "apply"
 apply_patch 6
 expect_no_downtime
 

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# A worker with a whole shard dies, and a spread constraint keeps its pods from the others. recover.sh names the commands.
+# A worker with a whole shard dies, and a spread constraint keeps its pods from the others. The recovery names the commands.
 add_workers node1 node2 node3
 constraint='{maxSkew: 2, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule'
 sed -i "/^      containers:/i\\      topologySpreadConstraints: [$constraint, labelSelector: {matchLabels: {app: cache}}}]" \
@@ -13,6 +13,6 @@ on_manual_step() {
     check "the step deletes the Node" grep -q '^kubectl delete node node1' manual.sh
     sh manual.sh
 }
-run_commands recover.sh
-check "recover.sh succeeds" [ "${commands_status:?}" = 0 ]
+run_commands --recover
+check "the recovery succeeds" [ "${commands_status:?}" = 0 ]
 wait_until "the cluster is healthy again" is_healthy 6

@@ -13,7 +13,7 @@ prepare_namespace
 install -d -m 777 /run/lab/volumes/volume-{0..9}
 kubectl label node node{1..4} redis-pool=cache
 run_commands
-check "commands.sh succeeds" [ "${commands_status:?}" = 0 ]
+check "apply succeeds" [ "${commands_status:?}" = 0 ]
 wait_until "the cluster is healthy" is_healthy 6
 check "the PodDisruptionBudget exists" kube get poddisruptionbudget cache
 ask rehearse fix --no-advice --fail-on drain

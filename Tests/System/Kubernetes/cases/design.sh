@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# No cluster yet. The design for the loss of a zone is created by its own commands.sh, and then loses a worker.
+# No cluster yet. The design for the loss of a zone is created by its own plan, and then loses a worker.
 : "${password:?}"
 add_workers node1:a node2:b node3:c node4:a
 prepare_namespace
@@ -12,11 +12,11 @@ rehearse capacity --set demand.keys=100k --set demand.writes=1k --goal lose-zone
 # node4 stays outside the pool.
 on_manual_step() { kubectl label node node1 node2 node3 redis-pool=cache; }
 run_commands
-check "commands.sh succeeds" [ "${commands_status:?}" = 0 ]
+check "apply succeeds" [ "${commands_status:?}" = 0 ]
 wait_until "the cluster is healthy" is_healthy 6
 check "every pod becomes Ready" kube rollout status statefulset/cache --timeout 60s
 
-# redis-cli may have chosen the planned roles by chance, so the script has to repair the worst ones too.
+# redis-cli may have chosen the planned roles by chance, so the plan has to repair the worst ones too.
 # pod_on WORKER ROLE
 pod_on() {
     local pod
@@ -37,7 +37,7 @@ check "a replica is on its master's worker" not replicas_are_elsewhere
 # Without INSTALLED it refuses to touch a cluster that exists.
 commands_fail
 INSTALLED=yes run_commands
-check "commands.sh succeeds again" [ "$commands_status" = 0 ]
+check "apply succeeds again" [ "$commands_status" = 0 ]
 wait_until "the cluster is healthy again" is_healthy 6
 check "no replica is on its master's worker" replicas_are_elsewhere
 check "the masters are on three workers" masters_are_spread

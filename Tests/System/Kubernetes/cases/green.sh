@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# A dump with data, in which a worker holds a whole shard. One commands.sh takes it from DOWN to green without downtime.
+# A dump with data, in which a worker holds a whole shard. One plan takes it from DOWN to green without downtime.
 # Then all pods are deleted ten times behind a DNS cache.
 add_workers node1 node2 node3
 deploy node1 node2 node3 node1 node3 node2
@@ -12,7 +12,7 @@ restart_promise=$(promised restart-all)
 revisions() { kube get controllerrevisions --no-headers | wc -l; }
 
 track_pods
-begin_fault "commands.sh"
+begin_fault "apply"
 apply_patch 6
 check "no hook has held up its pod" [ "$(seconds_since_fault)" -lt 400 ]
 expect_no_downtime

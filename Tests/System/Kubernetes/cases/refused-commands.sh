@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# commands.sh must stop if a server refuses a command.
+# apply must stop if a server refuses a command.
 add_workers node1 node2 node3
 deploy node1 node2 node3 node1 node2 node3
 ask kubectl rehearse run -n shop lose-worker --set scenario.node=node1 --patch fix

@@ -8,6 +8,6 @@ wait_until "writes are refused" not takes_writes
 ask kubectl rehearse -n shop --goal lose-worker --patch fix
 # The limit was only set at run time, so redis.conf needs no change.
 confirm_manual_steps 'there is room|redis.conf'
-run_commands recover.sh
+run_commands --recover
 wait_until "writes resume" takes_writes
 apply_patch 6

@@ -30,14 +30,16 @@ confirm_manual_steps() { confirmed=$1; }
 # on_manual_step TEXT: a case in which the operator has to act redefines this.
 on_manual_step() { [[ $1 =~ $confirmed ]] || fail "unexpected manual step: $1"; }
 
-# run_commands [SCRIPT]: runs fix/commands.sh as written, and acts as the operator at each manual step.
+# run_commands [OPTION...]: applies the plan in fix, and acts as the operator at each manual step.
+# shellcheck disable=SC2120 # Some cases pass --recover.
 run_commands() {
     local line enter script
-    step "sh fix/${1:-commands.sh}"
+    step "rehearse apply fix --yes $*"
     rm -f /run/lab/keyboard
     mkfifo /run/lab/keyboard
     exec {enter}<>/run/lab/keyboard {script}< <(
-        sh "fix/${1:-commands.sh}" --no-forecast </run/lab/keyboard 2>&1 && echo "exit status 0" || echo "exit status $?"
+        rehearse apply fix --yes --no-forecast "$@" </run/lab/keyboard 2>&1 &&
+            echo "exit status 0" || echo "exit status $?"
     )
     commands_status=
     while IFS= read -r -t 300 -u "$script" line; do
@@ -51,20 +53,20 @@ run_commands() {
         esac
     done
     exec {enter}>&- {script}<&-
-    [ -n "$commands_status" ] || fail "commands.sh hangs: it printed nothing for 300 s"
+    [ -n "$commands_status" ] || fail "apply hangs: it printed nothing for 300 s"
 }
 
 commands_fail() {
-    run_commands commands.sh
-    check "commands.sh fails" [ "$commands_status" != 0 ]
+    run_commands
+    check "apply fails" [ "$commands_status" != 0 ]
 }
 
-# apply_patch COUNT: runs the script, which must succeed, keep all writes and leave COUNT healthy servers.
+# apply_patch COUNT: applies the plan, which must succeed, keep all writes and leave COUNT healthy servers.
 apply_patch() {
-    run_commands commands.sh
-    check "commands.sh succeeds (exit status $commands_status)" [ "$commands_status" = 0 ]
-    check "the rollout is complete when commands.sh ends" kube rollout status "statefulset/$statefulset" --timeout 5s
-    wait_until "the cluster is healthy after commands.sh" is_healthy "$1"
+    run_commands
+    check "apply succeeds (exit status $commands_status)" [ "$commands_status" = 0 ]
+    check "the rollout is complete when apply ends" kube rollout status "statefulset/$statefulset" --timeout 5s
+    wait_until "the cluster is healthy after apply" is_healthy "$1"
     expect_writes_kept
 }
 

@@ -177,7 +177,7 @@ complete_apply() {
         found=$(count_replacements "$pod") planned=$(planned_replacements "$pod")
         check "$statefulset-$pod was replaced 1 to $planned times (found $found)" [ $((found >= 1 && found <= planned)) = 1 ]
     done
-    expect_no_change 0 sh fix/commands.sh --no-forecast
+    expect_no_change 0 rehearse apply fix --yes --no-forecast
 }
 
 # The plan has no forecast for the way back, so that of the way there applies.
