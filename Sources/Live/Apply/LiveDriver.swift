@@ -231,12 +231,15 @@ final class LiveDriver: RolloutDriver {
         return part
     }
 
-    private func confirm(_ text: String) throws(CallFailure) {
-        if request.isApproved {
-            prompts.terminal.show("WARNING: \(text)")
-        } else {
-            try prompts.manualStep("confirm: \(text)")
+    /// `--yes` agrees to the plan, which did not show this loss.
+    private func confirmOverwrite(_ text: String) throws(CallFailure) {
+        let name = "overwrite"
+        guard request.accepted.contains(name) else {
+            throw CallFailure(
+                "\(text). The slot stays open. To go on, run apply again with --accept \(name)",
+                isFinal: true)
         }
+        prompts.terminal.show("WARNING: \(text)")
     }
 
     func perform(_ action: RolloutAction) throws(CallFailure) {
@@ -266,7 +269,7 @@ final class LiveDriver: RolloutDriver {
             try SlotCommands(from: source, to: target, servers).move(slots, method)
         case .finishSlot(let slot, let source, let target):
             try SlotCommands(from: source, to: target, servers).finish(
-                slot, nodeTimeout: plan.nodeTimeout, confirm: confirm)
+                slot, nodeTimeout: plan.nodeTimeout, confirm: confirmOverwrite)
         case .createCluster(let replicas):
             let names = plan.servers.map(\.name)
             let options = ["--cluster-replicas", "\(replicas)", "--cluster-yes"]

@@ -161,7 +161,9 @@ def open_slot(cluster):
     cluster.apply("", "MIGRATE of slot", "OOM", status=1)
     assert slot in source.slots()
     target("CONFIG", "SET", "maxmemory", "0")
-    cluster.apply("", "will replace the others", NOT_CHECKED, "sampled only after the rollout was interrupted")
+    cluster.apply("", "will replace the others", "--accept overwrite", status=1)
+    assert target.pipeline([["ASKING"], ["GET", keys[0]]])[1] == b"old"
+    cluster.apply("--accept overwrite", NOT_CHECKED, "sampled only after the rollout was interrupted")
     assert slot in target.slots()
     cluster.expect_same_contents()
 
