@@ -13,9 +13,6 @@ import Wording
 /// Planned events are drains and the like: see `ClientEvent.plannedKinds`. A preset is the model of one client library
 /// with certain settings.
 package struct ClientGate {
-    /// The most targets, such as drained workers, that are simulated for each kind of planned event.
-    private static let maxTargets: Int = 6
-
     /// The longest allowed wait, in ns.
     let limit: Double
     /// The preset names given with `--client`. If empty, the libraries come from the input's CLIENT LIST.
@@ -56,9 +53,8 @@ package struct ClientGate {
             undecided.needs = gaps.isEmpty ? nil : gaps
             return undecided
         }
-        let isSample = ClientEvent.plannedKinds.contains { state.faults(of: $0).count > Self.maxTargets }
-        let sample = isSample ? " (from a sample of \(Self.maxTargets) workers)" : ""
-        return condition(.passed, "in the slowest planned event, \(longest.clause)\(sample)")
+        let eventCount = waits.count { $0.client == longest.client }
+        return condition(.passed, "in the slowest of \(eventCount) planned events, \(longest.clause)")
     }
 
     /// The advice after a failure. No setting of a client helps while the servers refuse writes.
@@ -107,7 +103,7 @@ package struct ClientGate {
         }
     }
 
-    /// Each library's longest wait in each planned event. The runs are divided among evenly spaced targets.
+    /// Each library's longest wait in each planned event. The runs are divided among all its targets.
     private func waits(of presets: [ClientBehaviour], _ assessment: Assessment) throws(Interrupted) -> [Wait] {
         let model = assessment.model
         guard model.kubernetes != nil else { return [] }
@@ -117,10 +113,9 @@ package struct ClientGate {
         var waits: [Wait] = []
         for kind in ClientEvent.plannedKinds {
             let faults = assessment.state.faults(of: kind)
-            let targetCount = min(faults.count, Self.maxTargets)
-            for index in 0..<targetCount {
-                let event = ClientEvent(faults[index * faults.count / targetCount], in: model)
-                let runsPerTarget = max(2, runs / targetCount)
+            for fault in faults {
+                let event = ClientEvent(fault, in: model)
+                let runsPerTarget = max(2, runs / faults.count)
                 let study = ClientStudy(model, event, clients: presets, effort.with(runCount: runsPerTarget))
                 guard study.isComplete else { throw Interrupted() }
                 let downtime = study.downtime?.p50.value ?? 0

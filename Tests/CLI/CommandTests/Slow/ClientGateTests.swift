@@ -50,12 +50,12 @@ struct ClientGateTests {
         #expect(result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ").contains(text), "\(result)")
     }
 
-    @Test("A pass says so if it rests on a sample", arguments: [(6, false), (7, true)])
-    func sample(workers: Int, isSample: Bool) throws {
-        let options =
-            "--no-advice --fail-on clients:10min --client jedis --set workers=\(workers) --set shards=7 -o json"
+    @Test("The gate drains every worker")
+    func everyWorker() throws {
+        let options = "--no-advice --fail-on clients:10min --client jedis --set workers=7 --set shards=7 -o json"
         let result = try run(options, in: cluster())
-        #expect(result.status == 0 && result.output.contains("from a sample of 6") == isSample, "\(result)")
+        // Seven drains, a pod's deletion and a rolling restart.
+        #expect(result.status == 0 && result.output.contains("the slowest of 9 planned events"), "\(result)")
     }
 
     @Test("The gate does not blame the clients for the servers' downtime")
