@@ -130,6 +130,7 @@ extension AvailabilityStudy {
             if state.isStrict { needs.formUnion(state.assumptions) }
         }
         if state.servers.contains(where: { $0.conf.origin == .unknown }) { needs.insert(.configuration) }
+        if state.lacksSettings { needs.insert(.settings) }
         if isOverloaded { needs.insert(.capacity) }
         if !state.unreadItems().isEmpty { needs.insert(.notUnderstood) }
         if state.servers.contains(where: { $0.health.origin == .unknown }) { needs.insert(.replicaSync) }

@@ -23,6 +23,7 @@ extension ClusterState {
             precondition(likeliestHarm(of: fault) == nil, "a simulation never overrules a harm that the rules find")
             precondition(simulated == nil || simulated == .passed, "the rules never overrule a simulated harm or doubt")
             precondition(!hasUnknownConfiguration, "an unknown configuration never survives")
+            precondition(!lacksSettings, "default settings in place of the real ones never survive")
             precondition(!isStrict || proof.assumptions.isEmpty, "a strict verdict assumes nothing")
         case .undecided(let needs):
             // `Verdict.worst` recognises an undecided verdict by its needs.
@@ -98,8 +99,9 @@ extension ClusterState {
         var missing = needs
         if isStrict {
             missing += assumptions
-        } else if needsOperatorVersion(fault) {
-            missing.append(.clusterOperator)
+        } else {
+            if lacksSettings { missing.append(.settings) }
+            if needsOperatorVersion(fault) { missing.append(.clusterOperator) }
         }
         guard missing.isEmpty else { return .undecided(needs: missing) }
         return .survives(Proof(assumptions: assumptions))

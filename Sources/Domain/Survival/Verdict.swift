@@ -94,11 +94,11 @@ package enum MissingEvidence: String, Sendable, CaseIterable {
     case dataset
     /// Whether the cluster holds a workload that is beyond a limit of its capacity.
     case capacity
+    /// The servers' settings, if the input has no configuration at all. The forecast uses the defaults.
+    case settings
 
     // Assumed to be normal, except with `--strict`.
 
-    /// The servers' settings, if the input has no configuration at all.
-    case settings
     /// Whether the replicas are in sync with their masters.
     case replicaSync
     /// Whether a server is over its `maxmemory` or can't save.

@@ -40,7 +40,7 @@ struct ClusterStateInputTests {
         #expect(loaded.warns("--set cluster.addresses=hosts") == (origin == .unknown))
         #expect(try read(listing, set: ["cluster.addresses=hosts"]).model.evidence.placement.isKnown)
         guard origin == .unknown else { return }
-        #expect(loaded.verdict(losing: loaded.state.workers[0]).needs == [.placement])
+        #expect(loaded.verdict(losing: loaded.state.workers[0]).needs == [.placement, .settings])
         let starter = try StarterEnvironment.text(of: loaded)
         #expect(try Six.read(["nodes.txt": listing, "environment.yaml": starter]).model.evidence.placement == .unknown)
     }
@@ -128,7 +128,7 @@ struct ClusterStateInputTests {
 
     @Test(arguments: ["slave,fail", "master,fail"])
     func failedServerStays(_ flags: String) throws {
-        let loaded = try read(Six.listing([4: Six.line(4, flags)]))
+        let loaded = try Six.read(["nodes.txt": Six.listing([4: Six.line(4, flags)]), "redis.conf": "appendonly no\n"])
         let down = try #require(loaded.model.servers.down.first)
         #expect(loaded.model.name(ofProcess: down) == "192.0.2.5:6379" && loaded.model.shape.master(of: down) == 1)
         #expect(loaded.finding("failed-replica")?.severity == .problem && loaded.warns("192.0.2.5:6379"))
@@ -171,7 +171,8 @@ struct ClusterStateInputTests {
             loaded.model.initialState.slots?[0] == 0...5460
                 && loaded.model.initialState.slotText(of: 0...5460) == "10-5400")
         #expect(!loaded.model.conf.requireFullCoverage && loaded.verdict(losingServer: 0).needs == [.configuration])
-        #expect(try read(listing, set: ["cluster-require-full-coverage=no"]).verdict(losingServer: 0).isSurvival)
+        let partial = try Six.read(["nodes.txt": listing, "redis.conf": "cluster-require-full-coverage no\n"])
+        #expect(partial.verdict(losingServer: 0).isSurvival)
         #expect(try read(listing, set: ["cluster-require-full-coverage=yes"]).state.isDownAlready)
     }
 

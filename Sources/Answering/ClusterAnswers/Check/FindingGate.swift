@@ -39,6 +39,7 @@ package enum FindingGate: String, CaseIterable, Sendable {
         var needs = (state.faults(of: .loseWorker) + zones).flatMap { state.verdict(of: $0).needs }
         needs += state.verdict(of: .loseWorker).needs
         if state.hasUnknownConfiguration { needs.append(.configuration) }
+        if state.lacksSettings { needs.append(.settings) }
         if !state.unreadItems().isEmpty { needs.append(.notUnderstood) }
         return MissingEvidence.allCases.filter(needs.contains)
     }

@@ -91,7 +91,7 @@ package struct MissingEvidenceText {
         case .moreRuns: "whether the p99 downtime is below the limit"
         case .moreTime: "whether the cluster recovers, since it is still at work after more than 12 hours"
         case .dataset: "the number of keys and writes, since full servers do worse"
-        case .settings: "the servers' settings"
+        case .settings: unknownSettings
         case .replicaSync: "whether the replicas are in sync"
         case .capacity: unknownCapacity
         case .writeHealth: "whether a server is out of memory or can't save"
@@ -99,6 +99,14 @@ package struct MissingEvidenceText {
         case .separateHosts: "whether each address is a separate host"
         case .clusterOperator: unknownOperator
         }
+    }
+
+    private var unknownSettings: String {
+        let event: FaultKind = kind ?? .loseWorker
+        guard let (directive, value) = state.decisiveSetting(for: event) else {
+            return "the servers' settings, such as cluster-node-timeout"
+        }
+        return "the servers' settings (\(event.rawValue) fails with \(directive) \(value))"
     }
 
     /// If the user's workload is known not to fit, the only open question is how much that worsens the events.

@@ -5,9 +5,10 @@ import Wording
 enum MainHelp {
     /// The same commands as in docs/your-cluster.md.
     static let dump = """
-          kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj,netpol -n NAMESPACE \\
+          kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj,netpol,hpa -n NAMESPACE \\
               -o yaml > cluster.yaml
-          kubectl exec -n NAMESPACE POD -- redis-cli CLUSTER NODES > nodes.txt
+          for pod in PODS; do printf 'CLUSTER NODES\\nINFO\\n' |
+              kubectl exec -i -n NAMESPACE $pod -- redis-cli; done > nodes.txt
           rehearse cluster.yaml nodes.txt
         """
 

@@ -163,6 +163,21 @@ extension ServerFactsReader {
                 unread[server, default: []].append("\(name) \(YAMLNode.shortened(value)) can't be simulated")
             }
         }
+        readNeedForReplicas(report, of: server)
+    }
+
+    /// INFO has `min_slaves_good_slaves` only if `min-replicas-to-write` is on, which shows a CONFIG SET that the files
+    /// lack. The value is then at least 1, but otherwise unknown.
+    private mutating func readNeedForReplicas(_ report: ServerReport, of server: Int) {
+        let directive: String = "min-replicas-to-write"
+        guard report.config == nil, report.info["min_slaves_good_slaves"] != nil,
+            model.conf(of: server).minReplicasToWrite == 0,
+            !conf.given.contains(where: { $0.name == directive && $0.source == .option })
+        else { return }
+        update(server) { record in
+            record.set(directive, to: Fact("1", .server))
+            record.configuration = min(record.configuration, .assumed)
+        }
     }
 
     private mutating func readState(_ report: ServerReport, of server: Int) {

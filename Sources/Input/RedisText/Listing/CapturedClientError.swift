@@ -54,7 +54,7 @@ package struct CapturedClientError {
     }
 
     private static let kubectl =
-        "kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj,netpol -n NAMESPACE -o yaml | rehearse run -"
+        "kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj,netpol,hpa -n NAMESPACE -o yaml | rehearse run -"
 
     /// Specific entries come before general ones.
     private static let table = [

@@ -1,3 +1,4 @@
+import RedisCluster
 package import SavedText
 
 /// Splits pasted text into reports: any sections of INFO, LATENCY HISTOGRAM, MEMORY STATS, and the output of
@@ -19,6 +20,8 @@ struct PastedReplies {
     private var withKeyspace: Set<Int> = []
     private var memoryStats = MemoryStatsReply()
     private var unused: [ServerReport.UnusedReply] = []
+    /// The `myself` line of each reply to CLUSTER NODES in the text, and the number of reports before it.
+    private var ownLines: [(id: NodeName, earlierReports: Int)] = []
 
     private static let addressHeading = "# INFO of "
     /// These fields identify INFO even with a space after the colon.
@@ -66,7 +69,9 @@ struct PastedReplies {
         }
         if readField(line) { return }
         let words = line.split(whereSeparator: \.isWhitespace)
-        if let row = ToolOutput.row(words) {
+        if words.count > 2, words[2].hasPrefix("myself,"), let id = NodeName(String(words[0])) {
+            ownLines.append((id, reports.count))
+        } else if let row = ToolOutput.row(words) {
             pendingAddress = row.address
             isClosed = true
             row.fields.forEach { set($0.name, $0.value) }
@@ -160,8 +165,19 @@ struct PastedReplies {
                 finished[index].info["db0"] = "keys=0,expires=0"
             }
         }
+        for (index, id) in idsOfReports where finished[index].address == nil { finished[index].id = id }
         finished[0].unusedReplies = unused
         return finished
+    }
+
+    /// In a dump, each server's INFO follows its CLUSTER NODES, which identifies it. A single reply to CLUSTER NODES
+    /// says nothing about the INFO below it.
+    private var idsOfReports: [(index: Int, id: NodeName)] {
+        guard ownLines.count > 1, ownLines[0].earlierReports == 0 else { return [] }
+        let ends: [Int] = ownLines.dropFirst().map(\.earlierReports) + [reports.count]
+        let pairs = zip(ownLines, ends).filter { line, end in end == line.earlierReports + 1 }
+        // Otherwise all replies to CLUSTER NODES may come first.
+        return pairs.count > 1 ? pairs.map { line, _ in (line.earlierReports, line.id) } : []
     }
 
     /// The fields, with exact sizes in place of rounded ones such as `used_memory_human:7.9G`.

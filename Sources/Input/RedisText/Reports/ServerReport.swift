@@ -41,7 +41,7 @@ package struct ServerReport: Sendable {
         [
             "redis_version", "valkey_version", "tcp_port", "role", "master_host", "master_port", "master_link_status",
             "master_link_down_since_seconds", "master_sync_in_progress", "loading", "aof_enabled",
-            "aof_last_write_status",
+            "aof_last_write_status", "min_slaves_good_slaves",
             "rdb_last_bgsave_status", "used_memory", "mem_not_counted_for_evict", "maxmemory", "maxmemory_policy",
         ] + workloadFields
 
