@@ -26,14 +26,15 @@ struct LogArguments {
     static func request(_ arguments: [String], overrides: [String]) throws -> LogRequest? {
         let now = Int(Date().timeIntervalSince1970 * 1000)
         var reader = LogArguments(request: LogRequest(arguments: arguments, overrides: overrides, now: now), now: now)
-        var known: Set<String> = []
+        var paths: [String] = []
         var savedWithLogs: [String] = []
         for argument in arguments.map(ShippedModels.path) {
-            let folder = LogFolder(argument)
+            let folder = try LogFolder(argument)
             savedWithLogs += folder?.objects ?? []
-            for path in folder?.logs ?? [argument] where known.insert(path).inserted { try reader.add(path) }
+            paths += folder?.logs ?? [argument]
         }
-        if reader.clusterPaths.isEmpty { reader.clusterPaths = savedWithLogs }
+        for path in LogFolder.distinct(paths) { try reader.add(path) }
+        if reader.clusterPaths.isEmpty { reader.clusterPaths = LogFolder.distinct(savedWithLogs) }
         if reader.request.files.count == reader.request.emptyFiles.count {
             guard reader.recordings.isEmpty, let path = reader.request.emptyFiles.first else { return nil }
             // The plug-in passes a folder, whose files are empty if the servers have logged nothing.
@@ -63,7 +64,7 @@ struct LogArguments {
         let name: String = files.path(of: path)
         let isPiped: Bool = SourceFile.isPiped(path)
         if isPiped, path.hasSuffix(".jsonl") { return recordings.append(path) }
-        guard isPiped || LogFolder.type(of: path) == .typeRegular else { return clusterPaths.append(path) }
+        guard isPiped || FolderEntry(path).isRegularFile else { return clusterPaths.append(path) }
         let stream = try LogStream(path, name: name)
         let head = FileHead(try stream.next())
         if head.isArchive {

@@ -66,6 +66,11 @@ struct ReplayLogsTests {
         #expect(try replay(after: "gzip *.log").replacing(".gz", with: "") == plain && plain.contains("took over"))
     }
 
+    @Test func linksAddNoServersAndChangeNoNames() throws {
+        let links: String = "ln -s . again && ln -s cache-0.log a.log && mkdir z && mv cache-3.log z && ln -s z b"
+        #expect(try replay(after: links) == replay(after: "mkdir z && mv cache-3.log z"))
+    }
+
     @Test func damageThatIsNotSimulatedDoesNotPass() throws {
         let error: String = "tail -n 1 cache-4.log | sed 's/ [*#] .*/ # Background saving error/' >>cache-4.log"
         let output: String = try replay(after: error, options: Tool.sixProcesses)
