@@ -19,6 +19,8 @@ package struct Incident {
     package var events: [ClusterEvent] = []
     /// The restarts that only Kubernetes reports.
     package var unlogged: [PodEvent] = []
+    /// The end of a container in a victim's pod that is not known to run the server.
+    var otherContainer: PodEvent?
     /// The worst comes first.
     package var losses: [LoggedLoss] = []
     /// The trouble that is the whole incident, if no outage led to it.
@@ -30,7 +32,7 @@ package struct Incident {
 
     /// Whether the fault needs no other explanation than `events`.
     package func isPartOfEvent(_ fault: LoggedFault) -> Bool {
-        !events.isEmpty && fault.event?.kind != .outOfMemory && fault.event?.kind != .livenessProbe
+        events.contains { $0.explains(fault) }
     }
 
     package var lacksReplicas: Bool { refusals.contains { $0.cause == .tooFewReplicas } }

@@ -17,9 +17,43 @@ package struct IncidentFinder {
     package init(_ logs: ClusterLogs, events: [PodEvent] = [], settings: ClusterSettings = ClusterSettings()) {
         self.logs = logs
         masters = settings.masters
-        let events: [PodEvent] = logs.own(events)
+        let containers = ContainerEvents(logs.own(events), in: logs, servers: settings.containers)
+        let events: [PodEvent] = containers.ofServers
         let outages: [Outage] = OutageMatcher.outages(in: logs)
-        let detections: [Int] = outages.enumerated().compactMap { index, outage in
+        let detections: [Int] = Self.detectionTimes(of: outages, in: logs, events: events)
+        reckonedTimeout = detections.first.map {
+            ($0 - LogWindow.detectionMargin) / 2...detections[(detections.count - 1) / 2] + LogWindow.clusterCron
+        }
+        var timeout: ClosedRange<Int>? = reckonedTimeout
+        if let stated = settings.nodeTimeout, timeout?.contains(stated) != false { timeout = stated...stated }
+        self.timeout = timeout
+        let isolation = Isolation(logs: logs, timeout: timeout?.upperBound, masters: masters)
+        faults = (outages + isolation.outages(besides: outages)).sorted { $0.time < $1.time }.map {
+            LoggedFault($0, in: logs, timeout: timeout, events: events)
+        }
+        let wider: [ClusterEvent] = ClusterEventFinder(logs, events: events, serverCount: settings.serverCount).found
+        finalStates = FinalStates(logs, settings).all(after: wider)
+        var list = IncidentList(logs: logs, incidents: groups.map(explained))
+        list.add(Refusal.all(in: logs, settings, faults: faults))
+        list.incidents += UnloggedStops(logs: logs, faults: faults).incidents(in: events)
+        list.incidents.sort { $0.span.lowerBound < $1.span.lowerBound }
+        let unlogged: [PodEvent] = list.incidents.flatMap(\.unlogged)
+        let unseen: [ClusterEvent] = wider.filter { !list.join($0) && $0.kind != .lostWorker && $0.evidence != nil }
+        list.add(LossFinder(logs: logs, faults: faults, settings: settings).all(unlogged: unlogged))
+        list.incidents += resyncLoops
+        list.add(finalStates)
+        list.addDroppedReplicas()
+        list.incidents += unseen.map { Incident(span: $0.span, events: [$0]) }
+        incidents = list.incidents.sorted { $0.start.likely < $1.start.likely }
+        for index in incidents.indices {
+            incidents[index].clockError = logs.impossibleOrder?.difference ?? 0
+            incidents[index].otherContainer = containers.otherEnd(during: incidents[index])
+        }
+    }
+
+    /// The times from an exit to its FAIL, in ascending order.
+    private static func detectionTimes(of outages: [Outage], in logs: ClusterLogs, events: [PodEvent]) -> [Int] {
+        outages.enumerated().compactMap { index, outage in
             guard outage.has(.refused, .exit), let exit = outage.earliest(.exit, .linkLost),
                 let failed = outage[.failed],
                 failed.time > exit.time + LogWindow.shortestDetection
@@ -43,30 +77,6 @@ package struct IncidentFinder {
             }
             return overlapping > 1 ? nil : failed.time - exit.time
         }.sorted()
-        reckonedTimeout = detections.first.map {
-            ($0 - LogWindow.detectionMargin) / 2...detections[(detections.count - 1) / 2] + LogWindow.clusterCron
-        }
-        var timeout: ClosedRange<Int>? = reckonedTimeout
-        if let stated = settings.nodeTimeout, timeout?.contains(stated) != false { timeout = stated...stated }
-        self.timeout = timeout
-        let isolation = Isolation(logs: logs, timeout: timeout?.upperBound, masters: masters)
-        faults = (outages + isolation.outages(besides: outages)).sorted { $0.time < $1.time }.map {
-            LoggedFault($0, in: logs, timeout: timeout, events: events)
-        }
-        let wider: [ClusterEvent] = ClusterEventFinder(logs, events: events, serverCount: settings.serverCount).found
-        finalStates = FinalStates(logs, settings).all(after: wider)
-        var list = IncidentList(logs: logs, incidents: groups.map(explained))
-        list.add(Refusal.all(in: logs, settings, faults: faults))
-        list.incidents += UnloggedStops(logs: logs, faults: faults).incidents(in: events)
-        list.incidents.sort { $0.span.lowerBound < $1.span.lowerBound }
-        let unlogged: [PodEvent] = list.incidents.flatMap(\.unlogged)
-        let unseen: [ClusterEvent] = wider.filter { !list.join($0) && $0.kind != .lostWorker && $0.evidence != nil }
-        list.add(LossFinder(logs: logs, faults: faults, settings: settings).all(unlogged: unlogged))
-        list.incidents += resyncLoops
-        list.add(finalStates)
-        list.incidents += unseen.map { Incident(span: $0.span, events: [$0]) }
-        incidents = list.incidents.sorted { $0.start.likely < $1.start.likely }
-        for index in incidents.indices { incidents[index].clockError = logs.impossibleOrder?.difference ?? 0 }
     }
 
     /// The index of the incident that has left the worst trouble; nil if no server is in trouble.

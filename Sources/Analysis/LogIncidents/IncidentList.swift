@@ -75,6 +75,21 @@ struct IncidentList {
         }
     }
 
+    /// A master also drops a replica that hangs or is in a resync loop, which is an incident already.
+    mutating func addDroppedReplicas() {
+        for line in logs.entries[...].all(.bufferOverflow, .replicaTimedOut) {
+            let isExplained: Bool = incidents.contains { incident in
+                let span: ClosedRange<Int> = incident.span
+                let isNear: Bool = span.overlaps(
+                    line.time - 2 * LogWindow.replTimeout...line.time + LogWindow.sameEvent)
+                return isNear && (line.kind == .replicaTimedOut || incident.cause == .resyncLoop)
+                    || (incident.cause == .droppedReplica && line.time - span.upperBound < LogWindow.sameEvent)
+            }
+            guard !isExplained else { continue }
+            incidents.append(Incident(cause: .droppedReplica, evidence: [line], span: line.time...line.time))
+        }
+    }
+
     /// A trouble is an incident by itself, unless an outage has led to it.
     mutating func add(_ states: [FinalState]) {
         for state in states {
@@ -90,8 +105,8 @@ struct IncidentList {
             }
             guard let related else {
                 var own = Incident(cause: cause, evidence: [line], span: line.time...line.time, trouble: state)
-                // Any server but a replica may have slots that nobody serves.
-                if state.role != .replica || state.condition == .notJoined {
+                // Any server but a replica may have slots that nobody serves. So may a replica's master that is missed.
+                if state.role != .replica || state.condition == .notJoined || state.mayFailOver {
                     let time = Moment(line.time, .unknown)
                     own.periods = [DownPeriod(start: time, end: time, isCertain: false)]
                 }
@@ -117,7 +132,7 @@ extension FinalState.Condition {
         case .authFails, .masterUnreachable, .syncFails: .replicationFails
         case .tooFewReplicas: .tooFewReplicas
         case .resyncLoop: .resyncLoop
-        case .notJoined, .standalone, .stopped, .unreachable, .clusterDown: .unknown
+        case .notJoined, .standalone, .stopped, .unreachable, .clusterDown, .noMaster: .unknown
         case .starting, .syncing, .removed, .unknown, .well: nil
         }
     }

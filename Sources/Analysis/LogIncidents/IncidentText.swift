@@ -28,11 +28,17 @@ package struct IncidentText {
             guard let first = resyncs.first else { return "a replica of \(observer) was in a resync loop" }
             return "\(logs.servers[first.server].name) was in a resync loop, with \(resyncs.count) full resyncs"
         }
+        if incident.cause == .droppedReplica { return "\(observer) dropped a replica that did not keep up" }
         if let trouble = incident.trouble { return [trouble].clause }
         let others: [LoggedFault] = incident.faults.filter { !incident.isPartOfEvent($0) }
-        var clauses: [String] = (incident.events.map(\.clause) + others.map(clause)).distinct
+        let repeats: [String] = incident.faults.filter(\.restartedAgain).compactMap(\.name).map {
+            "\($0) restarted again before it had rejoined"
+        }
+        var clauses: [String] = (incident.events.map(\.clause) + others.map(clause) + repeats).distinct
         guard !clauses.isEmpty else {
             return switch incident.cause {
+            case _ where incident.unlogged.first?.kind == .stopped:
+                "\(victims.brief) was deleted, and its log of that time is gone"
             case _ where !incident.unlogged.isEmpty: "\(victims.brief) restarted, and its log of that time is gone"
             case .failedSaves: "\(observer) could not save"
             case .tooFewReplicas: "\(observer) lost a replica"
@@ -53,9 +59,12 @@ package struct IncidentText {
         } else if let replica = fault.outage.replicas.min() {
             subject = "the master of \(logs.servers[replica].name)"
         }
+        let isDeleted: Bool = fault.event?.kind == .stopped
         let verb: String =
             switch fault.cause {
             case _ where fault.event?.kind == .livenessProbe: "failed its liveness probe"
+            case _ where fault.event?.kind == .startupProbe: "failed its startup probe"
+            case .shutdown where isDeleted && !incident.events.isEmpty, .unknown where isDeleted: "was deleted"
             case .shutdown: "was shut down"
             case .crash: "crashed"
             case .killed: fault.event?.kind == .outOfMemory ? "was OOM-killed" : "ended with no shutdown logged"
@@ -93,6 +102,12 @@ package struct IncidentText {
         if incident.faults.contains(where: { $0.outage.has(.newID) }) {
             sentences.append("It came back without its nodes.conf, as a new node.")
         }
+        if let event = incident.otherContainer, let container = event.container {
+            let probe: String = event.kind == .startupProbe ? "startup" : "liveness"
+            let end: String = event.kind == .outOfMemory ? "was OOM-killed" : "failed its \(probe) probe"
+            sentences.append(
+                "The container \(container) of \(event.pod) \(end) then, but nothing shows that it runs the server.")
+        }
         return sentences.compactMap(\.self).joined(separator: " ")
     }
 
@@ -106,11 +121,19 @@ package struct IncidentText {
         case .newAddresses: "after their restart, the servers called each other at their old addresses."
         case _ where incident.faults.first?.event?.kind == .livenessProbe:
             "the server did not pass its liveness probe, so the kubelet restarted it."
+        case _ where incident.faults.first?.event?.kind == .startupProbe:
+            "the server did not pass its startup probe in time, so the kubelet restarted it."
         case .cannotStart: "each start ends with an error."
         case _ where incident.trouble?.condition == .notJoined, .notJoined:
             "a server without nodes.conf knows no other server, and serves no slots."
         case .failedSaves: "a save failed. With stop-writes-on-bgsave-error, a master then answers writes with MISCONF."
-        case .replicationFails: "each attempt to sync fails, so the replica gets no writes and can't take over."
+        case .replicationFails where incident.trouble?.mayFailOver == true:
+            "many failovers begin like this. The logs end too soon to show whether a replica takes over."
+        case .replicationFails: "each attempt to sync fails, so the replica gets no writes, and may not take over."
+        case .droppedReplica where incident.evidence.first?.kind == .replicaTimedOut:
+            "the replica was silent for longer than repl-timeout. It gets no writes until it has synced again."
+        case .droppedReplica:
+            "the master's output buffer for the replica overflowed. The replica gets no writes until it has synced again."
         case .tooFewReplicas: "a replica's connection ended."
         case .shutdown where incident.faults.first?.event != nil: "a shutdown, because Kubernetes stopped the pod."
         case .shutdown: "a shutdown, by SIGTERM or the SHUTDOWN command."
@@ -152,9 +175,16 @@ package struct IncidentText {
 
     /// The place to look for the cause behind the one that the logs show.
     package var nextStep: String? {
+        if incident.cause == .droppedReplica {
+            return incident.evidence.first?.kind == .replicaTimedOut
+                ? "check the replica's log and network. If it was loading its data, raise repl-timeout."
+                : "raise client-output-buffer-limit replica. rehearse capacity sizes it."
+        }
         guard let fault = incident.faults.first, !incident.isPartOfEvent(fault) else { return nil }
         let victim: String = fault.name ?? "the server that failed"
         switch incident.cause {
+        case _ where fault.event?.kind == .startupProbe:
+            return "check that the startup probe of \(victim) can log in, and allows the time to load the data."
         case _ where fault.event?.kind == .livenessProbe, .hang:
             return "check SLOWLOG GET on \(victim), and its host's disk, swap and CPU throttling."
         case .unknown where fault.leftLinkOpen && fault.outage.victim.server == nil,
@@ -226,7 +256,8 @@ extension PodEvent.Kind {
     package var text: String {
         switch self {
         case .outOfMemory: "The container was OOMKilled"
-        case .livenessProbe: "The container failed its probe, and is restarted"
+        case .livenessProbe: "The container failed its liveness probe"
+        case .startupProbe: "The container failed its startup probe"
         case .evicted: "The pod was evicted"
         case .workerNotReady: "The worker is NotReady"
         case .probeTimedOut: "The liveness probe timed out"

@@ -50,7 +50,7 @@ package struct RecordedScene {
         views = SceneViews(model.shape, views: [])
         service = RecordedService(model)
         for entry in beforeFault { _ = apply(entry) }
-        views = SceneViews(model.shape, views: lines.map { ClusterView(nodes: Array($0.values)) })
+        views = SceneViews(model.shape, views: lines.map { ClusterView(nodes: $0.values.sorted { $0.id < $1.id }) })
         recordInitialState()
         for action in actions { addStoryEvent(action.time, nil, "FAULT: \(action.text)", []) }
         for entry in recording.entries.dropFirst(beforeFault.count) { record(entry) }

@@ -21,14 +21,11 @@ struct ByteCursor {
         return true
     }
 
-    /// Moves past the character if it comes next, also in the form in which Go writes it to JSON.
+    /// Moves past the character if it comes next.
     mutating func take(character: UInt8) -> Bool {
-        if next == character {
-            position += 1
-            return true
-        }
-        return (character == UInt8(ascii: "<") && take("\\u003c"))
-            || (character == UInt8(ascii: ">") && take("\\u003e"))
+        guard next == character else { return false }
+        position += 1
+        return true
     }
 
     /// Returns the number of bytes.
@@ -42,7 +39,7 @@ struct ByteCursor {
     @discardableResult
     mutating func skipBlanks() -> Bool {
         let start: Int = position
-        while take(" ") || take("\t") || take("\u{A0}") {}
+        while take(" ") || take("\t") {}
         return position > start
     }
 

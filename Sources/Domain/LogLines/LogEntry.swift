@@ -7,6 +7,8 @@ package struct LogEntry: Sendable {
     /// The file's index.
     package let file: Int
     package let line: Int
+    /// Its position among all lines in the order of reading. Line numbers may repeat or go back in an export.
+    package let sequence: Int
     /// The server's index, once it is known.
     package var server: Int = 0
 
@@ -19,7 +21,7 @@ package struct LogEntry: Sendable {
     package var isRepetitive: Bool {
         switch kind {
         case .connecting, .refused, .masterReplied, .tooStale, .writeError, .slowDisk, .unreachable, .authFailed,
-            .syncFailed, .aofError, .saved, .stillDown, .unknownWarning, .slotsImported:
+            .syncFailed, .aofError, .saved, .stillDown, .unknownWarning, .slotsImported, .slotsMoved:
             true
         default: false
         }

@@ -26,6 +26,11 @@ package struct LogLine: Sendable {
 
     /// Nil for the lines of other programs. `now` is in ms since 1970, and dates lines without a year.
     package static func parse(_ bytes: UnsafeBufferPointer<UInt8>, now: Int) -> LogLine? {
+        guard let plain = PlainCharacters.restored(in: bytes) else { return parse(plain: bytes, now: now) }
+        return plain.withUnsafeBufferPointer { parse(plain: $0, now: now) }
+    }
+
+    private static func parse(plain bytes: UnsafeBufferPointer<UInt8>, now: Int) -> LogLine? {
         var cursor = ByteCursor(bytes: bytes)
         let isRecord: Bool = cursor.next == UInt8(ascii: "{")
         while cursor.position < (isRecord ? bytes.count : min(bytes.count, longestPrefix)) {

@@ -82,6 +82,12 @@ extension LogMessage {
         ("Cluster state changed: fail", .stateFail),
         ("Cluster is currently down", .stillDown),
         ("configEpoch updated after importing slot", .slotsImported),
+        ("Import task ^completed for slots", .slotsImported),
+        ("Slot migration ^completed successfully. This node is now the owner", .slotsImported),
+        ("Migrate task ^completed for slots", .slotsMoved),
+        ("Slot range ^is migrated from node", .slotsMoved),
+        ("Assigning slot ^to node", .slotsMoved),
+        ("Cluster forget @", .forgotten),
         ("Cluster reset (user request", .reset),
         ("configEpoch set to # via CLUSTER SET-CONFIG-EPOCH", .created),
         ("Start of election delayed for # milliseconds^, offset #", .electionScheduled),
@@ -94,7 +100,7 @@ extension LogMessage {
         ("Configuration change detected. Reconfiguring myself as a replica of ^@", .follows),
         ("I'm a sub-replica! Reconfiguring myself as a replica of ^@", .follows),
         ("Lost my last slot during slot migration. Reconfiguring myself as a replica of ^@", .gaveSlotsAway),
-        ("My last slot was migrated to node @", .gaveSlotsAway),
+        ("My last slot was migrated to node @", .emptied),
         ("Migrating to orphaned ~ @", .migrates),
         ("Manual failover user request accepted", .manualAccepted),
         ("Manual failover requested by ~ @", .manualRequested),
@@ -140,6 +146,7 @@ extension LogMessage {
         ("~ <-> ~ sync: Finished with success", .synchronised),
         ("~ ^sync: Finished with success", .synchronised),
         ("Successful partial resynchronization", .synchronised),
+        ("Disconnecting timedout replica", .replicaTimedOut),
         ("Client ^ flags=S^ for overcoming of output buffer limits", .bufferOverflow),
     ]
 
@@ -161,10 +168,10 @@ extension LogMessage {
         "Needed quorum",
         // In replication.
         "Setting secondary replication ID", "~ replication ID changed", "Diskless rdb transfer, done reading",
-        "Diskless rdb transfer, last replica dropped", "Disconnecting timedout replica", "Replica bio thread",
+        "Diskless rdb transfer, last replica dropped", "Replica bio thread",
         "Replica main thread", "Failed to read response from the server", "Connection with replica (rdbchannel)",
         "Background transfer terminated by signal", "Background transfer error",
-        // SIGUSR1, with which a server cancels a save that it no longer needs.
-        "Background saving terminated by signal 10", "Background AOF rewrite terminated by signal 10",
+        // SIGUSR1, with which a server cancels a fork that it no longer needs.
+        "Background ^terminated by signal 10",
     ]
 }

@@ -9,7 +9,11 @@ package struct LogMessage: Sendable, Hashable {
         // The errors with which a start ends.
         case badAOF, badSnapshot, newerSnapshot, badNodesConf, lockedNodesConf, noAccess, badConfig, noPort
         // Creation and resharding.
-        case created, slotsImported, gaveSlotsAway, reset
+        case created, slotsImported, gaveSlotsAway, reset, forgotten
+        /// Slots have moved, but not to this server.
+        case slotsMoved
+        /// It has given its last slot away, and stays a master.
+        case emptied
         // Failure detection.
         case stillDown
         /// The server could not read a peer's address from its socket, and logs the same address again as new.
@@ -23,6 +27,7 @@ package struct LogMessage: Sendable, Hashable {
         case unreachable, authFailed, syncFailed, flushed, migrates
         // Replication, in the master's log.
         case replicaLost, unnamedReplicaLost, replicaCopied, replicaResumed, resumeRefused, bufferOverflow
+        case replicaTimedOut
         /// Its text is not kept, because it may hold secrets.
         case unknownWarning
 
@@ -57,7 +62,7 @@ package struct LogMessage: Sendable, Hashable {
         init(_ text: String, _ kind: Kind?) {
             bytes = Array(text.utf8)
             message = kind.map { LogMessage(kind: $0, text: text) }
-            literalCount = text.utf8.prefix { !"@%#~^<>".utf8.contains($0) }.count
+            literalCount = text.utf8.prefix { !"@%#~^".utf8.contains($0) }.count
         }
 
         /// Compares from the end, because messages with the same key often begin with the same words.
@@ -84,9 +89,16 @@ package struct LogMessage: Sendable, Hashable {
         bytes.prefix(4).reduce(0) { $0 * 31 + Int($1 | 0x20) } % keyCount
     }
 
-    private static let patterns: [Pattern] = table.map { Pattern($0.pattern, $0.kind) }
+    /// Valkey capitalises some messages that Redis does not.
+    private static func spellings(of text: String, _ kind: Kind?) -> [Pattern] {
+        let capitalised: String = text.prefix(1).uppercased() + text.dropFirst()
+        return (capitalised == text ? [text] : [text, capitalised]).map { Pattern($0, kind) }
+    }
+
+    private static let patterns: [Pattern] = table.flatMap { spellings(of: $0.pattern, $0.kind) }
     private static let noticeIndex: [[Pattern]] = index(of: patterns)
-    private static let warningIndex: [[Pattern]] = index(of: routineWarnings.map { Pattern($0, nil) } + patterns)
+    private static let warningIndex: [[Pattern]] = index(
+        of: routineWarnings.flatMap { spellings(of: $0, nil) } + patterns)
     private static let unknown = LogMessage(kind: .unknownWarning, text: "(an unknown warning)")
 
     /// Nil for a routine message.

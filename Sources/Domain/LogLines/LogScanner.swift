@@ -17,6 +17,10 @@ package struct LogScanner {
     private var pending: [UInt8] = []
     private var file: Int = 0
     private var lineNumber: Int = 1
+    /// The lines that a carriage return has ended. They are numbered only in a file without line feeds.
+    private var returns: Int = 0
+    /// The number of servers' lines in all files.
+    private var sequence: Int = 0
     private var now: Int
     /// The time of the last line that has one.
     private var time: Int = 0
@@ -35,7 +39,7 @@ package struct LogScanner {
     package var isReversed: Bool { backwardSteps > 0 }
 
     /// The logs of the finished files, in the order of the input.
-    package var logs: [ProcessLog] { closed.sorted { ($0.source.file, $0.firstLine) < ($1.source.file, $1.firstLine) } }
+    package var logs: [ProcessLog] { closed.sorted { $0.sequence < $1.sequence } }
 
     package mutating func read(_ chunk: ArraySlice<UInt8>) {
         chunk.withUnsafeBufferPointer { bytes in
@@ -45,7 +49,7 @@ package struct LogScanner {
                 guard bytes[end] == 10 || bytes[end] == 13 || bytes[end] == 0 else { continue }
                 if end > start { keep(bytes[start..<end]) }
                 if bytes[end] != 0 { endLine() }
-                if bytes[end] == 10 { lineNumber += 1 }
+                if bytes[end] == 10 { lineNumber += 1 } else if bytes[end] == 13 { returns += 1 }
                 start = end + 1
             }
             keep(bytes[start...])
@@ -63,8 +67,8 @@ package struct LogScanner {
     package mutating func endFile() -> Bool {
         endLine()
         putAsideCurrent()
-        for log in open.values.sorted(by: { $0.firstLine < $1.firstLine }) { close(log) }
-        defer { (open, fingerprints, file, lineNumber, serverLines, time) = ([:], [], file + 1, 1, 0, 0) }
+        for log in open.values.sorted(by: { $0.sequence < $1.sequence }) { close(log) }
+        defer { (open, fingerprints, file, lineNumber, returns, serverLines, time) = ([:], [], file + 1, 1, 0, 0, 0) }
         return serverLines > 0
     }
 
@@ -81,6 +85,7 @@ package struct LogScanner {
 
     private mutating func accept(_ line: LogLine) {
         serverLines += 1
+        sequence += 1
         if line.hasTime {
             time = line.time.milliseconds
             if line.time.hasYear { now = time + 180 * LogTime.day } else { hasYears = false }
@@ -103,11 +108,14 @@ package struct LogScanner {
             if time < last - 100 || line.message?.kind == .started, let ended = log.take() { close(ended) }
         }
         if log == nil { keptCount += 1 }
-        var own: ProcessLog = log.take() ?? ProcessLog(source: source, firstLine: lineNumber, time: time)
+        let number: Int = lineNumber == 1 ? returns + 1 : lineNumber
+        var own: ProcessLog =
+            log.take() ?? ProcessLog(source: source, firstLine: number, sequence: sequence, time: time)
         own.hasNotices = own.hasNotices || !line.isWarning
         own.last = max(time, own.last)
         if let message = line.message {
-            let entry = LogEntry(time: time, role: line.role, message: message, file: file, line: lineNumber)
+            let entry = LogEntry(
+                time: time, role: line.role, message: message, file: file, line: number, sequence: sequence)
             if own.add(entry) { keptCount += 1 }
         }
         current = own

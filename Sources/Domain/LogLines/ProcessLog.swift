@@ -8,6 +8,8 @@ package struct ProcessLog: Sendable {
 
     package let source: Source
     package let firstLine: Int
+    /// The `LogEntry.sequence` of that line.
+    let sequence: Int
     /// The times of the first and the last line, recognised or not.
     package var first: Int
     package var last: Int
@@ -23,9 +25,10 @@ package struct ProcessLog: Sendable {
     /// The most entries in one round of a loop, times two.
     private static let longestLoop: Int = 12
 
-    init(source: Source, firstLine: Int, time: Int) {
+    init(source: Source, firstLine: Int, sequence: Int, time: Int) {
         self.source = source
         self.firstLine = firstLine
+        self.sequence = sequence
         (first, last) = (time, time)
     }
 

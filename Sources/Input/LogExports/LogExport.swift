@@ -3,46 +3,12 @@ package import SavedText
 
 /// A download of a log viewer that can't be read as a stream: a table, a JSON document, or the newest lines first.
 package struct LogExport {
-    package enum Form {
-        case table(delimiter: UInt8)
-        case document, reversedLines
-
-        /// Nil for a file that can be streamed, given its beginning.
-        package init?(of head: ArraySlice<UInt8>) {
-            // Leaving out zeros and the byte order mark reads UTF-16 too.
-            let text: [UInt8] = Array(head.lazy.filter { $0 != 0 }.drop { $0 <= 0x20 || $0 >= 0x80 })
-            let first: ArraySlice<UInt8> = text.prefix { $0 != UInt8(ascii: "\n") }
-            let start: [UInt8] = text.prefix(100).filter { $0 > 0x20 }
-            let isOneOfManyRecords: Bool =
-                first.last { $0 > 0x20 } == UInt8(ascii: "}") && text[first.endIndex...].contains { $0 > 0x20 }
-            var probe = LogScanner(now: 0)
-            probe.read(head)
-            if start.starts(with: "[{".utf8) || (start.starts(with: "{\"".utf8) && !isOneOfManyRecords) {
-                self = .document
-            } else if let delimiter = Self.delimiter(ofHeading: String(decoding: first, as: UTF8.self)) {
-                self = .table(delimiter: delimiter)
-            } else if probe.isReversed {
-                self = .reversedLines
-            } else {
-                return nil
-            }
-        }
-
-        private static func delimiter(ofHeading line: String) -> UInt8? {
-            let columns: [String] = ["message", "line", "content", "log", "payload", "body", "raw", "msg"]
-            guard !line.contains(":") else { return nil }
-            return DelimitedText.delimiters.first { delimiter in
-                let cells: [DelimitedText.Cell] = DelimitedText.rows(of: line, delimiter: delimiter).first ?? []
-                return cells.count > 1 && cells.contains { columns.contains(where: $0.text.lowercased().hasSuffix) }
-            }
-        }
-    }
-
     /// The servers' lines in order of time, with their numbers in the file.
     package private(set) var lines: [(line: LogLine, number: Int)] = []
     private let now: Int
 
     package static let maxMebibytes: Int = 32
+    private static let smallerExport: String = "export a shorter period, or one record on each line"
 
     /// - Parameter now: ms since 1970, for lines without a year.
     package init(_ bytes: [UInt8], path: String, form: Form, now: Int) throws(Diagnostic) {
@@ -50,12 +16,14 @@ package struct LogExport {
         guard bytes.count <= Self.maxMebibytes << 20 else {
             throw Diagnostic(
                 at: .start(of: path), "the export is larger than \(Self.maxMebibytes) MiB", "it is sorted in memory",
-                instead: "export a shorter period, or one record on each line with the oldest first")
+                instead: "\(Self.smallerExport) with the oldest first")
         }
         let file = SourceFile(path: path, text: try DecodedText.of(bytes, path: path), sha256: "")
         switch form {
-        case .table(let delimiter): readTable(DelimitedText.rows(of: file.text, delimiter: delimiter))
-        case .document: for document in try YAMLReader.documents(of: file) { readRecord(document, pod: nil) }
+        case .table(let delimiter, let podColumn):
+            readTable(DelimitedText.rows(of: file.text, delimiter: delimiter), podColumn: podColumn)
+        case .document(let line):
+            for document in try Self.documents(of: file, from: line) { readRecord(document, pod: nil) }
         case .reversedLines: break
         }
         // A single line in Valkey's own JSON format looks like a document.
@@ -72,9 +40,27 @@ package struct LogExport {
         return true
     }
 
-    private mutating func readTable(_ rows: [[DelimitedText.Cell]]) {
-        let podColumn: Int? = rows.first?.firstIndex { LogLabel.isPodField($0.text.utf8) }
-        for row in rows.dropFirst() {
+    private static func documents(of file: SourceFile, from start: Int) throws(Diagnostic) -> [YAMLNode] {
+        var lines: [Substring] = file.lines
+        for index in lines.indices.prefix(start + 1) {
+            lines[index] = index < start ? "" : lines[index].drop { $0 != "[" && $0 != "{" }
+        }
+        let json = SourceFile(path: file.path, text: lines.joined(separator: "\n"), sha256: "")
+        var values: Int = 0
+        do { return try YAMLReader.documents(of: json, counting: &values) { _ in nil } } catch {
+            guard values > YAMLReader.nodeLimit else {
+                throw Diagnostic(
+                    at: error.location, "the export can't be read as JSON", "\(error.what) (\(error.why))",
+                    instead: smallerExport)
+            }
+            throw Diagnostic(
+                at: error.location, "the export has more than \(YAMLReader.nodeLimit) values",
+                "a JSON document is read in memory", instead: smallerExport)
+        }
+    }
+
+    private mutating func readTable(_ rows: [[DelimitedText.Cell]], podColumn: Int?) {
+        for row in rows {
             let pod: String? = podColumn.flatMap { row.dropFirst($0).first?.text }
             for cell in row where add(cell.text, pod: pod, number: cell.line) { break }
         }
@@ -97,13 +83,13 @@ package struct LogExport {
         node.entries?.flatMap { fields(of: $0.value, named: name + $0.key) } ?? [(name, node)]
     }
 
-    /// Lines of the same millisecond keep the order in which they were logged.
+    /// A server's lines of the same millisecond keep the order in which they were logged.
     private mutating func sort() {
         let times: [Int] = lines.filter(\.line.hasTime).map(\.line.time.milliseconds)
         if zip(times, times.dropFirst()).reduce(0, { $0 + ($1.1 - $1.0).signum() }) < 0 { lines.reverse() }
         for index in lines.indices.dropFirst() where !lines[index].line.hasTime {
             lines[index].line.time = lines[index - 1].line.time
         }
-        lines.sort { $0.line.time.milliseconds < $1.line.time.milliseconds }
+        lines.sort { ($0.line.time.milliseconds, $0.line.label.name) < ($1.line.time.milliseconds, $1.line.label.name) }
     }
 }

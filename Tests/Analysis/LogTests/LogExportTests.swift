@@ -14,21 +14,49 @@ struct LogExportTests {
         #"[{"line":"\#(second)","fields":{"pod":"cache-0"}},{"line":"\#(first)","fields":{"pod":"cache-0"}}]"#,
         #"{"result":[{"stream":{"pod":"cache-0"},"values":[["1","\#(first)"],["2","\#(second)"]]}]}"#,
         "{\"log\":\"\(second)\",\"podName\":\"cache-0\"}\n{\"log\":\"\(first)\",\"podName\":\"cache-0\"}\n",
+        "pod;text\rcache-0;\(first)\rcache-0;\(second)\r",
+        "[\n {\n  \"pod\": \"cache-0\",\n  \"lines\": [\n   \"\(first)\",\n   \"\(second)\"\n  ]\n }\n]\n",
+        #"{"pod":"cache-0","lines":["\#(first)","\#(second)"]}\#n{"pod":"cache-0","lines":[]}"#,
     ]
 
-    @Test(arguments: samples)
-    func linesGetTheirPodAndTheirOrder(text: String) throws {
+    @Test(arguments: samples, ["", "# prod\n", "sep=,\r\n", "Logs by pod,,\n\nfrom 12:00, last night's log\n"])
+    func linesGetTheirPodAndTheirOrder(sample: String, title: String) throws {
+        let text: String = title + sample
         let form = try #require(LogExport.Form(of: ArraySlice(text.utf8)))
         let lines: [LogLine] = try LogExport(Array(text.utf8), path: "export", form: form, now: now).lines.map(\.line)
         #expect(lines.map(\.message?.kind) == [.stateFail, .stateOk])
         #expect(lines.allSatisfy { $0.label.name == "cache-0" })
     }
 
-    @Test func aPlainLogIsStreamed() { #expect(LogExport.Form(of: ArraySlice("\(first)\n\(second)\n".utf8)) == nil) }
+    @Test(arguments: ["", "starting, see the log\n", "{\n \"port\": 6379\n}\n", "{\"level\":\"info\"}\n"])
+    func aPlainLogIsStreamed(title: String) {
+        #expect(LogExport.Form(of: ArraySlice("\(title)\(first)\n\(second)\n".utf8)) == nil)
+    }
+
+    @Test func recordsOnOneLineKeepTheirOrder() throws {
+        let pods: [String] = (0..<8).map { "cache-\($0)" }
+        let records: [String] = pods.reversed().map { #"{"pod":"\#($0)","line":"\#(first)"}"# }
+        let bytes: [UInt8] = Array("[\(records.joined(separator: ","))]".utf8)
+        var scanner = LogScanner(now: now)
+        for (line, number) in try LogExport(bytes, path: "export", form: .document(line: 0), now: now).lines {
+            scanner.read(line, number: number)
+        }
+        scanner.endFile()
+        #expect(scanner.logs.map(\.source.label.name) == pods)
+    }
+
+    @Test(arguments: [(YAMLReader.nodeLimit, "]", "more than 1000000 values"), (1, "", "can't be read as JSON")])
+    func aRefusalGivesAdviceForLogs(count: Int, end: String, reason: String) {
+        let bytes: [UInt8] = Array("[\(String(repeating: "0,", count: count))0\(end)".utf8)
+        let error: Diagnostic? = #expect(throws: Diagnostic.self) {
+            try LogExport(bytes, path: "export", form: .document(line: 0), now: now)
+        }
+        #expect(error?.what.contains(reason) == true && error?.instead.contains("a shorter period") == true)
+    }
 
     @Test func aLargeExportIsRefused() {
         let bytes = [UInt8](repeating: 32, count: LogExport.maxMebibytes << 20 + 1)
-        #expect(throws: Diagnostic.self) { try LogExport(bytes, path: "export", form: .document, now: now) }
+        #expect(throws: Diagnostic.self) { try LogExport(bytes, path: "export", form: .document(line: 0), now: now) }
     }
 
     @Test func mixedLinesAreRefused() {

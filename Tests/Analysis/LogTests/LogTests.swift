@@ -31,6 +31,21 @@ struct LogScannerTests {
         #expect(scan([text]).logs[0].entries.map(\.message.text) == ["Marking node aaaaaaaa as failing"])
     }
 
+    @Test(arguments: [
+        "Node configuration loaded, I\u{2019}m", "Node\u{A0}configuration loaded,\u{202F}I'm",
+        "Node configuration\u{200B} loaded, I\\u0027m", "Node configuration loaded, I\\u2019m",
+    ])
+    func lookalikeCharactersChangeNothing(message: String) {
+        let entries: [LogEntry] = scan([log(["01.0 M \(message) \(old)"])]).logs[0].entries
+        #expect(entries.map(\.kind) == [.loadedID] && entries.first?.message.node == old)
+    }
+
+    @Test(arguments: ["\n", "\r\n", "\r"])
+    func linesAreNumberedWithAnyEnding(ending: String) {
+        let text: String = log(["01.0 M Cluster state changed: fail", "02.0 M Cluster state changed: ok"])
+        #expect(scan([text.replacing("\n", with: ending)]).logs[0].entries.map(\.line) == [1, 2])
+    }
+
     @Test func memoryIsLimited() {
         let scanner: LogScanner = scan([log((10..<60).map { "\($0).0 M Cluster state changed: ok" })], capacity: 10)
         #expect(scanner.droppedUntil != nil && scanner.logs[0].entries.count <= 10)
@@ -98,15 +113,6 @@ struct IncidentFinderTests {
             ["21.0 M Node configuration loaded, I'm \(old)", "23.0 M Cluster state changed: ok"],
             lost + ["21.1 S Master replied to PING"], events: PodEvent.read(SourceFile(path: "e", text: text)).events)
         #expect(found.cause == .shutdown && found.obstacle == .backInTime && found.downtime.longest == 4000)
-    }
-
-    @Test(arguments: [("redis", 1), ("metrics", 0)])
-    func onlyTheServersProbeCounts(container: String, count: Int) {
-        let text: String =
-            "{kind: Event, involvedObject: {name: cache-0}, reason: Killing, lastTimestamp: '2027-01-01T12:00:19Z', "
-            + "message: 'Container \(container) failed liveness probe'}"
-        let events: [PodEvent] = PodEvent.read(SourceFile(path: "e", text: text)).events
-        #expect(events.count == count)
     }
 
     @Test func staleReplicaAndResyncLoop() throws {

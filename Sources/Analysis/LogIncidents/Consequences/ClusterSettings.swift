@@ -15,6 +15,8 @@ package struct ClusterSettings {
     package var hasAOF: Bool = false
     /// False if `save` is known to be empty.
     package var hasSnapshots: Bool = true
+    /// The names of the containers that run the servers; empty if they are unknown.
+    package var containers: [String] = []
 
     package init(nodeTimeout: Int? = nil) { self.nodeTimeout = nodeTimeout }
 

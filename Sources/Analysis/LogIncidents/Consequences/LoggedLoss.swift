@@ -36,7 +36,7 @@ struct LossFinder {
             var master: Identity = fault.outage.victim
             master.server = master.server ?? logs.servers.firstIndex { $0.name == fault.name }
             // Kubernetes has killed a master, and it has kept its slots.
-            if fault.event?.kind == .livenessProbe || fault.event?.kind == .outOfMemory,
+            if fault.event?.kind.endsContainer == true,
                 let line = fault.outage[.cleared], line.kind == .clearedMaster
             {
                 return unsavedData(of: master, line, at: line.time)

@@ -96,7 +96,7 @@ struct ClusterEventFinder {
         found.append(
             ClusterEvent(
                 kind: kind, worker: worker, pods: own.map(\.pod), span: first.time - LogWindow.wholeSecond...end,
-                evidence: evidence ?? first.event))
+                evidence: evidence ?? first.event, stops: own.compactMap(\.event)))
         for index in indices.reversed() { stops.remove(at: index) }
     }
 

@@ -9,6 +9,8 @@ package enum LoggedCause: String {
     /// A server did not reach most masters: either it was cut off, or they were down.
     case minority
     case workerLost, newAddresses, cannotStart, notJoined, failedSaves, replicationFails, tooFewReplicas
+    /// A master closed the connection of a replica that did not keep up.
+    case droppedReplica
     case unknown
 }
 
@@ -19,10 +21,15 @@ package struct LoggedFault {
     package private(set) var evidence: [LogEntry] = []
     /// The victim's name, address or node ID.
     package private(set) var name: String?
+    /// Whether that name is a pod's or a log's.
+    private(set) var isNamed: Bool = false
     package private(set) var event: PodEvent?
     package private(set) var start: Moment
     /// When its shard had a master again.
     package private(set) var end: Moment
+
+    /// Whether the next process ended too, without an error, before it had rejoined the cluster.
+    private(set) var restartedAgain: Bool = false
 
     /// A shutdown pauses writes until the replicas' next acknowledgement, which takes up to a second, and then saves.
     private static let usualShutdown: Int = 1200
@@ -40,6 +47,7 @@ package struct LoggedFault {
         end = start
         let own: ServerLog? = outage.victim.server.map { logs.servers[$0] }
         name = logs.isNamed(outage.victim) ? nil : PodEvent.pod(thatEndedWith: outage, among: events)
+        isNamed = name != nil || logs.isNamed(outage.victim)
         name = name ?? logs.name(of: outage.victim)
         event = PodEvent.explaining(outage, in: own, among: events.filter { $0.pod == name })
         if let stop = outage.earliest(.shutdown, .crash), outage.isBeforeDetection(stop) {
@@ -69,6 +77,9 @@ package struct LoggedFault {
             explainProbe(at: kill, events.filter { $0.pod == name })
         }
         end = findEnd(in: logs)
+        if let restart = outage[.restart], let next = own?.entries(after: restart).until(.stateOk) {
+            restartedAgain = next.first(.started) != nil && !next.contains(where: \.kind.endsStart)
+        }
     }
 
     /// A server that fails its liveness probe may have hung for any time before its peers noticed.
@@ -204,7 +215,7 @@ package struct LoggedFault {
             let causedElection: Bool = outage[.election]?.time ?? .min >= line.time - ServerLog.stateDelay
             return effect != nil || causedElection || outage[.cleared]?.kind == .clearedMaster ? line : nil
         }
-        let lastSign: Int = [outage[.lastRefused], failed, outage[.tooStale]].reduce(start.latest) {
+        let lastSign: Int = [outage[.lastRefused], failed, outage[.tooStale], outage[.expired]].reduce(start.latest) {
             max($0, $1?.time ?? .min)
         }
         if let demotion = outage.earliest(.demotion, .rejoins) {
@@ -245,6 +256,6 @@ extension ServerLog {
     func isMinority(_ state: LogEntry) -> Bool {
         let recent: ArraySlice<LogEntry> = entries(from: state.time - Self.stateDelay, to: state.time)
         return showsNotices && covers(state.time - Self.stateDelay, state.time)
-            && recent.first(.failed, .failReceived, .follows, .ready) == nil
+            && recent.first(.failed, .failReceived, .follows, .ready, .reset) == nil
     }
 }

@@ -39,8 +39,9 @@ enum OutageMatcher {
     private static func isResharding(_ outage: Outage, in logs: ClusterLogs) -> Bool {
         guard outage[.demotion]?.time == outage.time else { return false }
         let earlier = logs.entries.during(outage.time - LogTime.day, outage.time + LogWindow.sameEvent)
-        return earlier.last(.slotsImported, .vote, .electionWon, .takenOver, .failed, .failReceived)?.kind
-            == .slotsImported
+        let last: LogEntry? = earlier.last(
+            .slotsImported, .slotsMoved, .vote, .electionWon, .takenOver, .failed, .failReceived)
+        return last?.kind.movesSlots == true
     }
 
     /// A lost link alone says nothing about the master.

@@ -5,22 +5,19 @@ package import SavedText
 package struct PodEvent {
     /// The more specific ones come first.
     package enum Kind: Int {
-        case outOfMemory, livenessProbe, evicted, workerNotReady, stopped
+        case outOfMemory, livenessProbe, startupProbe, evicted, workerNotReady, stopped
         /// These don't end a server.
         case probeTimedOut, cordoned, placed, started, rolloutBegan
 
-        var stopsPod: Bool { self == .livenessProbe || self == .evicted || self == .stopped }
+        package var isFailedProbe: Bool { self == .livenessProbe || self == .startupProbe }
+        var stopsPod: Bool { isFailedProbe || self == .evicted || self == .stopped }
+        /// Whether only one container ends, and the kubelet restarts it.
+        var endsContainer: Bool { isFailedProbe || self == .outOfMemory }
 
         fileprivate init?(reason: String?, message: String) {
-            // "Container NAME failed liveness probe" restarts only that container.
-            let words: [Substring] = message.split(separator: " ")
-            if reason == "Killing", let index = words.firstIndex(of: "failed"), index > 0,
-                PodEvent.namesSidecar(String(words[index - 1]))
-            {
-                return nil
-            }
             switch reason {
             case "OOMKilled": self = .outOfMemory
+            case "Killing" where message.contains(" startup probe"): self = .startupProbe
             case "Killing": self = message.contains(" probe") ? .livenessProbe : .stopped
             case "Evicted", "Preempted": self = .evicted
             case "NodeNotReady", "node.kubernetes.io/unreachable": self = .workerNotReady
@@ -40,6 +37,8 @@ package struct PodEvent {
     /// Cut to whole seconds. It is nil for kubectl's table, where it is only known to precede the pod's last start.
     package let time: Int?
     package let location: InputLocation
+    /// Nil if it concerns the whole pod, or does not say.
+    var container: String?
 
     /// Reads the output of `kubectl get events` in any format, and the last states of the pods in a dump.
     ///
@@ -51,10 +50,17 @@ package struct PodEvent {
         return (objects.flatMap(events), objects.allSatisfy { $0["kind"]?.text == "Event" })
     }
 
-    /// Whether a container has a usual name of one that runs beside the server.
-    private static func namesSidecar(_ name: String) -> Bool {
-        let endings: [String] = ["exporter", "metrics", "proxy", "sidecar", "agent"]
-        return endings.contains { name.hasSuffix($0) }
+    /// The container of an event, from `spec.containers{NAME}`, "Started container NAME" or "Container NAME failed".
+    private static func container(of kind: Kind, fieldPath: String?, message: String) -> String? {
+        // Each container has such an event when its pod is deleted.
+        if kind == .stopped, !message.contains("will be restarted") { return nil }
+        guard kind.endsContainer || [.stopped, .started, .probeTimedOut].contains(kind) else { return nil }
+        let words: [Substring] = message.split(separator: " ")
+        let inMessage: Substring? = words.drop { $0.lowercased() != "container" && $0 != "container:" }.dropFirst()
+            .first
+        let inPath: Substring? = fieldPath?.split { $0 == "{" || $0 == "}" }.dropFirst().first
+        let name: Substring? = inPath ?? (kind == .probeTimedOut || inMessage == "started" ? nil : inMessage)
+        return name.map { String($0.filter { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "-") }.prefix(63)) }
     }
 
     private static func events(in object: YAMLNode) -> [PodEvent] {
@@ -65,24 +71,27 @@ package struct PodEvent {
         if template != nil { name += "-0" }
         let isWorker: Bool = (subject?["kind"] ?? object["kind"])?.text == "Node"
         let statuses: [YAMLNode] = object["status"]?["containerStatuses"]?.elements ?? []
-        let ends: [YAMLNode] = statuses.filter { !namesSidecar($0["name"]?.text ?? "") }.flatMap { status in
-            ["lastState", "state"].compactMap { status[$0]?["terminated"] }
+        let ends: [(record: YAMLNode, path: String?)] = statuses.flatMap { status in
+            let path: String? = status["name"]?.text.map { "spec.containers{\($0)}" }
+            return ["lastState", "state"].compactMap { status[$0]?["terminated"] }.map { ($0, path) }
         }
+        let others: [YAMLNode] = [object] + (object["spec"]?["taints"]?.elements ?? [])
         var found: [PodEvent] = []
-        func add(_ kind: Kind, on worker: String?, at time: YAMLNode?, _ evidence: YAMLNode) {
+        func add(_ kind: Kind, on worker: String?, at time: YAMLNode?, _ evidence: YAMLNode, container: String? = nil) {
             guard let time = time?.text.flatMap(LogTime.parse(iso:)) else { return }
             found.append(
                 PodEvent(
                     pod: isWorker ? "" : name, worker: isWorker ? name : worker, kind: kind, time: time.milliseconds,
-                    location: evidence.location))
+                    location: evidence.location, container: container))
         }
-        for record in [object] + ends + (object["spec"]?["taints"]?.elements ?? []) {
+        for (record, path) in others.map({ ($0, subject?["fieldPath"]?.text) }) + ends {
             let message: String = (record["message"] ?? record["note"])?.text ?? ""
             guard let reason = record["reason"] ?? record["key"], let kind = Kind(reason: reason.text, message: message)
             else { continue }
             var worker: String? = (record["source"] ?? record["deprecatedSource"])?["host"]?.text
             if kind == .placed { worker = message.split(separator: " ").last.map(String.init) }
-            for field in timeFields { add(kind, on: worker, at: record[field], reason) }
+            let container: String? = container(of: kind, fieldPath: path, message: message)
+            for field in timeFields { add(kind, on: worker, at: record[field], reason, container: container) }
         }
         if let restart = (template?["metadata"] ?? subject)?["annotations"]?["kubectl.kubernetes.io/restartedAt"] {
             add(.rolloutBegan, on: nil, at: restart, restart)
@@ -99,20 +108,26 @@ package struct PodEvent {
 
     private static func table(_ file: SourceFile) -> [PodEvent] {
         var events: [(age: Int, event: PodEvent)] = []
-        var lastStarts: [String: Int] = [:]
+        // By pod and container. A key without a container is for the whole pod.
+        var lastStarts: [[String?]: Int] = [:]
         for (index, line) in file.lines.enumerated() {
             let words: [Substring] = line.split(separator: " ")
             guard let object = words.firstIndex(where: { $0.lowercased().hasPrefix("pod/") }), object >= 3,
                 let age = words[..<object].compactMap(seconds).first
             else { continue }
             let pod = String(words[object].dropFirst(4))
-            if words[object - 1] == "Started" { lastStarts[pod] = min(age, lastStarts[pod] ?? age) }
             guard let kind = Kind(reason: String(words[object - 1]), message: String(line)) else { continue }
             let location = InputLocation.file(file.path, line: index + 1, column: 1)
-            events.append((age, PodEvent(pod: pod, kind: kind, time: nil, location: location)))
+            let container: String? = container(of: kind, fieldPath: nil, message: String(line))
+            for key in [[pod, container], [pod, nil]] where kind == .started {
+                lastStarts[key] = min(age, lastStarts[key] ?? age)
+            }
+            events.append((age, PodEvent(pod: pod, kind: kind, time: nil, location: location, container: container)))
         }
-        return events.filter { age, event in lastStarts[event.pod].map { (0...10).contains(age - $0) } ?? false }.map(
-            \.event)
+        return events.filter { age, event in
+            let start: Int? = lastStarts[[event.pod, event.container]] ?? lastStarts[[event.pod, nil]]
+            return start.map { (0...10).contains(age - $0) } ?? false
+        }.map(\.event)
     }
 
     /// Parses an age such as `4m12s`.

@@ -215,8 +215,7 @@ struct Sightings {
 
     /// Only the failure of a master changes the cluster's state.
     private func addEffect(of failure: LogEntry, to outage: inout Outage) {
-        let later = logs.servers[failure.server].entries(from: failure.time).drop { $0.line != failure.line }
-            .dropFirst()
+        let later = logs.servers[failure.server].entries(after: failure)
         let together = logs.servers[failure.server].entries(from: failure.time - 2, to: failure.time + 2)
         guard let next = later.first(.stateFail, .failed, .failReceived), next.kind == .stateFail,
             next.time - failure.time < ServerLog.stateDelay

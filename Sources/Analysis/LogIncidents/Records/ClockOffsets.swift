@@ -101,7 +101,9 @@ package struct ImpossibleOrder {
             if own.count > 1 { found.append(Self(cause: own[0], effect: win)) }
         }
         return found.filter { $0.difference > tolerance }.max {
-            ($0.difference, $0.cause.time) < ($1.difference, $1.cause.time)
+            ($0.difference, $0.cause.time, $0.cause.sequence, $0.effect.sequence) < (
+                $1.difference, $1.cause.time, $1.cause.sequence, $1.effect.sequence
+            )
         }
     }
 }

@@ -118,9 +118,7 @@ package struct ClusterLogs {
                 }
                 note("\(ip):\(port)", identity(ofServer: entry.server), since: entry.time)
             case .follows:
-                let next: LogEntry? = log.entries(from: entry.time, to: entry.time + Self.connectDelay).first {
-                    $0.kind == .connecting && $0.line > entry.line
-                }
+                let next: LogEntry? = log.entries(after: entry, to: entry.time + Self.connectDelay).first(.connecting)
                 note(next?.message.value, identity(ofNode: entry.message.node), since: entry.time)
             default: note(entry.message.value, identity(ofNode: entry.message.node), since: entry.time)
             }

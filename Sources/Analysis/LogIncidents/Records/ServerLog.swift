@@ -23,6 +23,11 @@ package struct ServerLog {
     /// Uses `during`, a binary search that relies on the entries being sorted by time. `ClusterLogs` asserts that.
     func entries(from start: Int, to end: Int = .max - 1) -> ArraySlice<LogEntry> { entries.during(start, end) }
 
+    /// The entries that follow one of its own.
+    func entries(after entry: LogEntry, to end: Int = .max - 1) -> ArraySlice<LogEntry> {
+        entries(from: entry.time, to: end).drop { $0.sequence != entry.sequence }.dropFirst()
+    }
+
     /// Whether that entry is from a process that is not yet ready.
     func isStarting(at index: Int) -> Bool {
         entries[..<index].last(.started, .ready, .stateOk, .stateFail, .connecting)?.kind == .started

@@ -7,7 +7,10 @@ package struct FinalState {
         case cannotStart, standalone, neverFormed, oldAddresses, lostID, notJoined, failedSaves, authFails, stopped
         /// Other servers have flagged it FAIL, or Kubernetes has lost its worker.
         case unreachable
-        case resyncLoop, masterUnreachable, syncFails, clusterDown, tooFewReplicas
+        case resyncLoop, masterUnreachable, syncFails, clusterDown
+        /// A replica's master has failed, and no election has succeeded.
+        case noMaster
+        case tooFewReplicas
         case starting, syncing, removed, unknown, well
 
         package var rank: Int { Self.allCases.firstIndex(of: self) ?? 0 }
@@ -24,6 +27,9 @@ package struct FinalState {
     package var masterAddress: String?
     /// When a trouble whose evidence is repeated began.
     var since: Int?
+
+    /// Whether the replica has missed its master for too short a time to rule out a failover.
+    var mayFailOver: Bool = false
 }
 
 /// Finds the final state of each server that has a log, or that the input shows to be gone.
@@ -50,6 +56,8 @@ struct FinalStates {
                 evidence: evidence, masterAddress: states[server].masterAddress)
             if case .failing(let first, _) = states[server].link, condition == .masterUnreachable {
                 state.since = first.time
+                let detection: Int = 2 * (settings.nodeTimeout ?? LoggedFault.defaultTimeout) + LogWindow.election
+                state.mayFailOver = logs.servers.allSatisfy { $0.lastTime < first.time + detection }
             }
             return state
         }
@@ -122,6 +130,7 @@ struct FinalStates {
         case (.clusterDown(let line), _): return (.clusterDown, line)
         case _ where state.role == .replica && state.openDial?.time ?? .max < log.lastTime - Self.settlingTime:
             return (.masterUnreachable, state.openDial)
+        case _ where state.role == .replica && state.openElection != nil: return (.noMaster, state.openElection)
         case (_, .syncing) where state.role == .replica:
             return (state.resyncs >= 3 ? .resyncLoop : .syncing, log.entries[...].last(.fullResync))
         default: break
@@ -156,6 +165,7 @@ struct FinalStates {
             let isNew: Bool = logs.entries.during(log.lastTime - Self.settlingTime, .max - 1).all(.newID).count > 1
             return (isNew && later.first(.stateOk) != nil) || later.contains { $0.message.node == log.id }
         case .clusterDown, .oldAddresses: return later.last(.stateOk, .stateFail)?.kind == .stateOk
+        case .noMaster: return later.first(.stateOk, .electionWon, .takenOver, .clearedMaster) != nil
         case .masterUnreachable, .syncFails, .authFails:
             return later.last?.time ?? .min > log.lastTime + Self.settlingTime
                 && later.first(.stateOk, .replicaCopied, .replicaResumed) != nil
@@ -169,15 +179,15 @@ struct FinalStates {
         for entry in logs.entries where entry.message.node != nil {
             switch entry.kind {
             case .failed, .failReceived: flags[entry.message.node] = flags[entry.message.node] ?? entry
-            case .cleared, .clearedMaster, .clearedReplica, .moved, .vote: flags[entry.message.node] = nil
+            case .cleared, .clearedMaster, .clearedReplica, .moved, .vote, .forgotten: flags[entry.message.node] = nil
             default: break
             }
         }
-        return flags.values.sorted { ($0.time, $0.file, $0.line) < ($1.time, $1.file, $1.line) }.compactMap { flag in
+        return flags.values.sorted { ($0.time, $0.sequence) < ($1.time, $1.sequence) }.compactMap { flag in
             let identity: Identity = logs.identity(ofNode: flag.message.node)
             let own: ArraySlice<LogEntry>? = identity.server.map { logs.servers[$0].entries(from: flag.time) }
             guard own?.first(.stateOk, .follows, .loadedID, .synchronised) == nil else { return nil }
-            // CLUSTER FORGET leaves no line.
+            // On Redis, CLUSTER FORGET leaves no line.
             let mayBeForgotten: Bool = own == nil && logs.servers.contains { $0.lastTime > flag.time + LogTime.day }
             return FinalState(
                 name: logs.name(of: identity) ?? "", server: identity.server,
@@ -198,17 +208,23 @@ struct FinalStates {
         }
     }
 
-    /// The replicas without a log that overflowed their master's output buffer, and have not synced with it since.
+    /// The replicas without a log that their master has dropped, and that have not synced with it since.
     private var droppedReplicas: [FinalState] {
         logs.servers.compactMap { log in
-            guard log.showsNotices, let overflow = log.entries[...].last(.bufferOverflow) else { return nil }
-            let later: ArraySlice<LogEntry> = log.entries(from: overflow.time)
+            guard log.showsNotices, let drop = log.entries[...].last(.bufferOverflow, .replicaTimedOut) else {
+                return nil
+            }
+            let later: ArraySlice<LogEntry> = log.entries(from: drop.time)
             guard later.first(.replicaCopied, .replicaResumed, .follows, .started) == nil else { return nil }
-            let replica: Identity = logs.identity(at: later.first(.replicaLost)?.message.value, overflow.time)
+            // A replica that is down times out too, and is flagged before.
+            let flag: LogEntry? = logs.entries.during(drop.time - 2 * LogWindow.replTimeout, drop.time).first(
+                .failed, .failReceived, .stateFail)
+            guard drop.kind == .bufferOverflow || flag == nil else { return nil }
+            let replica: Identity = logs.identity(at: later.first(.replicaLost)?.message.value, drop.time)
             guard replica.server == nil else { return nil }
             return FinalState(
                 name: logs.name(of: replica) ?? "a replica of \(log.name)", role: .replica, condition: .syncing,
-                evidence: overflow)
+                evidence: drop)
         }
     }
 

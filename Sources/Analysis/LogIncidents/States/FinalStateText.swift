@@ -22,6 +22,7 @@ extension [FinalState] {
         case .masterUnreachable: "\(names) can't reach \(master)"
         case .syncFails: "\(names) can't sync with \(master)"
         case .clusterDown: "\(names) \(have) cluster_state:fail"
+        case .noMaster: count > 1 ? "the shards of \(names) have no master" : "the shard of \(names) has no master"
         case .tooFewReplicas: "\(names) \(are) refusing writes for lack of replicas"
         case .starting: "\(names) \(are) still starting"
         case .syncing: "\(names) \(are) not yet in sync"

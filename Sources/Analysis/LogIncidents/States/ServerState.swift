@@ -53,6 +53,9 @@ package struct ServerState {
     private(set) var masterAddress: String?
     /// Its last attempt to connect to a master, while that has had no answer.
     private(set) var openDial: LogEntry?
+    /// The last line of an election that a master's failure has started, while the shard has no master.
+    private(set) var openElection: LogEntry?
+    private var isFailingOverManually: Bool = false
     private var wasMember: Bool = false
 
     var saveError: LogEntry? { aofError ?? snapshotError }
@@ -61,6 +64,7 @@ package struct ServerState {
         applyToLife(entry)
         applyToMembership(entry)
         applyToLink(entry)
+        applyToElection(entry)
         replicas.apply(entry)
         role = entry.roleAfterwards ?? role
         switch entry.kind {
@@ -121,6 +125,18 @@ package struct ServerState {
         case .moved, .failed, .failReceived, .cleared, .clearedMaster, .clearedReplica, .follows, .vote, .synchronised,
             .replicaCopied, .replicaResumed:
             hasContact = true
+        default: break
+        }
+    }
+
+    private mutating func applyToElection(_ entry: LogEntry) {
+        switch entry.kind {
+        case .manualAccepted, .forced: isFailingOverManually = true
+        case .manualTimedOut: isFailingOverManually = false
+        case .electionScheduled, .electionStarted, .electionExpired, .tooStale:
+            if !isFailingOverManually { openElection = entry }
+        case .electionWon, .takenOver, .follows: (openElection, isFailingOverManually) = (nil, false)
+        case .stateOk, .clearedMaster, .cleared, .migrates, .synchronised: openElection = nil
         default: break
         }
     }

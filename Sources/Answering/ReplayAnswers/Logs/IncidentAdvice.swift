@@ -68,7 +68,7 @@ extension Incident {
         let restart: [String] = count + (isOnKubernetes ? [] : duration)
         switch fault.cause {
         // The logs don't show what made the probe fail.
-        case _ where fault.endsProcess && fault.event?.kind == .livenessProbe: return nil
+        case _ where fault.endsProcess && fault.event?.kind.isFailedProbe == true: return nil
         case _ where fault.outage.has(.newID): return masterFaults.isEmpty ? nil : ["lose-volume"] + restart
         case .manualFailover: return fault.outage[.command]?.kind == .manualAccepted ? ["manual-failover"] : nil
         case .slowDisk: return ["disk-stall"] + duration

@@ -44,6 +44,7 @@ struct LoggedCluster {
         if isConfigured { settings.stopsWritesOnSaveError = model.conf.stopsWritesOnSaveError }
         settings.hasAOF = isConfigured && model.conf.appendOnly
         settings.hasSnapshots = !isConfigured || model.conf.savePoints
+        settings.containers = model.serverContainers
         return settings
     }
 
