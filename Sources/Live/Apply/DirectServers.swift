@@ -1,7 +1,9 @@
 import Dispatch
 import FoundationEssentials
+import LiveCluster
 import RESP
 import RedisClient
+import RedisCluster
 import Rollouts
 import Synchronization
 
@@ -65,12 +67,29 @@ final class DirectServers: ServerConnection {
     {
         let address = try address(of: server)
         let cached = connections.removeValue(forKey: server)
+        if cached == nil, request.connection.sendsPasswordByAddress { try checkLogin(at: address) }
         let connection = try Self.wait { [options = request.connection] in
             if let cached { cached } else { try await RedisConnection.connect(to: address, options: options) }
         }
         let replies = try Self.wait { try await work(connection) }
         connections[server] = connection
         return replies
+    }
+
+    /// Throws if the password must not go to an address. The servers that are connected already know whether it has
+    /// failed. Without any, the peer must at least answer like Redis.
+    private func checkLogin(at address: ServerAddress) throws(CallFailure) {
+        let witnesses: [RedisConnection] = connections.sorted { $0.key < $1.key }.map(\.value)
+        let isBarred: Bool = try Self.wait { [options = request.connection] in
+            var views: [ClusterView] = []
+            for witness in witnesses where views.count < 3 {
+                guard let text = try? await witness.send(["CLUSTER", "NODES"]).text else { continue }
+                if let view = try? ClusterView(parsing: text) { views.append(view) }
+            }
+            if views.isEmpty { try await RedisConnection.probe(address, options: options) }
+            return FailedAddresses(in: views).contains(address)
+        }
+        if isBarred { throw CallFailure(FailedAddresses.reason) }
     }
 
     private static func text(of reply: RESPValue) -> String {

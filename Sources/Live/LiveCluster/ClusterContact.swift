@@ -60,11 +60,11 @@ package struct ClusterContact: Sendable {
         var view = reconciled.view
         view.vars = ClusterView.Vars(currentEpoch: discovery.answers.map(\.epoch).max() ?? 0, lastVoteEpoch: 0)
         return ClusterContact(
-            view: view, observer: best.address, members: members(of: view, answers), greeting: best.greeting,
-            problems: problems)
+            view: view, observer: best.address, members: members(of: view, answers, except: discovery.barredAddresses),
+            greeting: best.greeting, problems: problems)
     }
 
-    private static func members(of view: ClusterView, _ answers: [ClusterDiscovery.Answer]) -> [Member] {
+    private static func members(of view: ClusterView, _ answers: [ClusterDiscovery.Answer], except barred: FailedAddresses) -> [Member] {
         let answering = Dictionary(
             answers.compactMap { answer in answer.view.myself.map { ($0, answer.address) } }
         ) { first, _ in first }
@@ -74,6 +74,7 @@ package struct ClusterContact: Sendable {
             if node.flags.has([.handshake, .noAddress]) { return nil }
             if node.flags.has(.fail), !isOwner { return nil }
             guard var address = answering[node.id] ?? ServerAddress(of: node) else { return nil }
+            if answering[node.id] == nil, barred.contains(address) { return nil }
             // The initialiser turns an empty host name into nil.
             address.announcedName = ServerAddress(host: "", port: 0, announcedName: node.address.hostname).announcedName
             return Member(id: node.id, ip: node.address.ip, address: address)

@@ -33,13 +33,7 @@ struct ClusterDiscovery {
     init(_ seeds: [ServerAddress], _ options: ConnectionOptions, asksEpoch: Bool) async {
         self.options = options
         self.asksEpoch = asksEpoch
-        let seedResults = await ask(seeds.map { (nil, $0) })
-        for (position, result) in seedResults.enumerated() {
-            switch result {
-            case .success(let answer): add(answer)
-            case .failure(let error): failures.append((position, error))
-            }
-        }
+        await askSeeds(seeds)
         // Query in rounds: a cut-off seed may list stale addresses, and later replies then lead to the other nodes.
         while answers.count < Self.maxViews {
             let nextRound = unqueriedNodes { _ in true }.prefix(Self.maxViews - answers.count)
@@ -50,6 +44,32 @@ struct ClusterDiscovery {
         // are enough views.
         let emptyMasters = unqueriedNodes { $0.flags.has(.master) && $0.slots.isEmpty }
         for case .success(let answer) in await ask(emptyMasters) { add(answer) }
+    }
+
+    /// With a password, the seeds take turns until one has a current view, which shows the others that have failed.
+    private mutating func askSeeds(_ seeds: [ServerAddress]) async {
+        var waiting: ArraySlice<Int> = Array(seeds.indices)[...]
+        while !waiting.isEmpty {
+            let isBlind: Bool = options.sendsPasswordByAddress && seeds.count > 1 && answers.allSatisfy(\.isLoading)
+            let turn: ArraySlice<Int> = waiting.prefix(isBlind ? 1 : waiting.count)
+            waiting = waiting.dropFirst(turn.count)
+            let barred: FailedAddresses = barredAddresses
+            let allowed: [Int] = turn.filter { !barred.contains(seeds[$0]) }
+            failures += turn.filter { !allowed.contains($0) }.map { ($0, RedisError.unreachable(FailedAddresses.reason)) }
+            for (position, result) in zip(allowed, await ask(allowed.map { (nil, seeds[$0]) }, probes: isBlind)) {
+                switch result {
+                case .success(let answer): add(answer)
+                case .failure(let error): failures.append((position, error))
+                }
+            }
+        }
+    }
+
+    /// The addresses that must not get the password; none if there is no password.
+    var barredAddresses: FailedAddresses {
+        let relevant: [Answer] = options.sendsPasswordByAddress ? answers : []
+        return FailedAddresses(
+            in: relevant.filter { !$0.isLoading }.map(\.view), staleViews: relevant.filter(\.isLoading).map(\.view))
     }
 
     /// Ignores a second answer from the same node, which two seeds may both reach.
@@ -63,14 +83,15 @@ struct ClusterDiscovery {
         _ isWanted: (ClusterView.Node) -> Bool
     ) -> [(id: NodeName?, address: ServerAddress)] {
         var addressByID: [NodeName: ServerAddress] = [:]
+        let barred: FailedAddresses = barredAddresses
         for answer in answers {
             var excludedFlags: NodeFlags = [.myself, .handshake, .noAddress]
             // A loading node's FAIL flags date from before its restart, so they are ignored.
             if !answer.isLoading { excludedFlags.insert(.fail) }
             for node in answer.view.nodes where !node.flags.has(excludedFlags) && !answeredIDs.contains(node.id) {
-                guard isWanted(node), let address = ServerAddress(of: node), !queriedAddresses.contains(address) else {
-                    continue
-                }
+                guard isWanted(node), let address = ServerAddress(of: node), !queriedAddresses.contains(address),
+                    !barred.contains(address)
+                else { continue }
                 addressByID[node.id] = address
             }
         }
@@ -79,13 +100,17 @@ struct ClusterDiscovery {
 
     /// Queries all nodes concurrently, and returns the replies in the order of the addresses.
     ///
-    /// A node's `id` is the one expected at the address; it is nil for a seed.
-    private mutating func ask(_ nodes: [(id: NodeName?, address: ServerAddress)]) async -> [Result<Answer, any Error>] {
+    /// A node's `id` is the one expected at the address; it is nil for a seed. With `probes`, the password goes only to
+    /// a peer that answers like Redis.
+    private mutating func ask(_ nodes: [(id: NodeName?, address: ServerAddress)], probes: Bool = false) async
+        -> [Result<Answer, any Error>]
+    {
         queriedAddresses.formUnion(nodes.map(\.address))
         return await withTaskGroup(of: (Int, Result<Answer, any Error>).self) { [options, asksEpoch] group in
             for (position, node) in nodes.enumerated() {
                 group.addTask {
                     do {
+                        if probes { try await RedisConnection.probe(node.address, options: options) }
                         let answer = try await Self.answer(of: node.address, options, asksEpoch: asksEpoch)
                         // The address may belong to another cluster's node by now.
                         guard node.id == nil || node.id == answer.view.myself else { throw RedisError.refused }

@@ -40,6 +40,8 @@ final class NodePoller {
     /// By its last INFO.
     private var isMaster = false
     private var tunnelEvidence = TunnelEvidence()
+    /// While the password is withheld from an address at which a server answers: when to look there again.
+    private var probeDue = Instant.distantPast
 
     init(addressID: ClusterFollower.AddressID, core: RecorderCore) {
         self.addressID = addressID
@@ -83,17 +85,35 @@ final class NodePoller {
     private func connect() {
         guard !isStopped, let address = core.address(of: addressID) else { return }
         let start = Instant.now
+        let permission: LoginGuard.Permission = core.loginPermission(at: addressID)
+        if permission == .withheld, start < probeDue { return awaitPermission() }
+        probeDue = .distantPast
         connectingSince = start
         beginWaiting()
         let bound = Bound(self, to: queue)
         Task { [queue, options = core.connectionOptions] in
             do throws(RedisError) {
+                // Even without the password, an attempt shows whether the port is closed or the host is silent.
+                if permission != .granted { try await RedisConnection.probe(address, options: options) }
+                guard permission != .withheld else { return queue.execute { bound.value.probed() } }
                 let connection = try await RedisConnection.connect(to: address, options: options, on: queue)
                 queue.execute { bound.value.connected(connection, since: start) }
             } catch {
                 queue.execute { bound.value.failed(error, asked: start) }
             }
         }
+    }
+
+    private func probed() {
+        connectingSince = nil
+        awaitedSince = nil
+        probeDue = .now + NodePoller.delayAfterRejection
+        connect()
+    }
+
+    private func awaitPermission() {
+        let bound = Bound(self, to: queue)
+        queue.execute(at: .now + .milliseconds(50)) { bound.value.connect() }
     }
 
     private func connected(_ connection: RedisConnection, since start: Instant) {

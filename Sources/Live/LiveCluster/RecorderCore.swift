@@ -23,6 +23,7 @@ final class RecorderCore {
     private var clock: RunningTime
     private var clockTimer: QueueTimer?
     private var follower: ClusterFollower
+    private var loginGuard = LoginGuard()
     private var pollers: [ClusterFollower.AddressID: NodePoller] = [:]
     private var redactor: Redactor?
     private var writer: RecordingWriter?
@@ -139,7 +140,9 @@ final class RecorderCore {
     func answered(_ addressID: ClusterFollower.AddressID, _ answer: PollAnswer, _ reply: TimedReply) -> Bool {
         let output = follower.answered(
             addressID, answer, sent: time(reply.sentAt), received: time(reply.receivedAt))
+        if case .loading = answer { loginGuard.noteResult(at: addressID) }
         if case .nodes = answer {
+            if contact != nil { loginGuard.noteResult(at: addressID) }
             summary.polls += 1
             if output.problem == nil {
                 contact?.settle()
@@ -161,6 +164,7 @@ final class RecorderCore {
         at failed: Instant = .now
     ) {
         let address = address(of: addressID)
+        loginGuard.noteResult(at: addressID)
         // The first TLS failure is not reported: a joining node's host name may still arrive and match its certificate.
         let isFirstTLSFailure =
             if case .tls = error { addressesWithTLSFailure.insert(addressID).inserted } else { false }
@@ -217,7 +221,16 @@ final class RecorderCore {
     /// The address, with the name that its server currently announces.
     func address(of addressID: ClusterFollower.AddressID) -> ServerAddress? { follower.addresses[addressID]?.address }
 
-    func show(_ pods: [PodObservation]) { handle(follower.show(pods, at: time(.now)), from: nil) }
+    /// Whether a new connection to the address may log in.
+    func loginPermission(at addressID: ClusterFollower.AddressID) -> LoginGuard.Permission {
+        guard connectionOptions.sendsPasswordByAddress else { return .granted }
+        return loginGuard.permission(at: addressID, of: follower, now: time(.now))
+    }
+
+    func show(_ pods: [PodObservation]) {
+        loginGuard.podsListedAt = time(.now)
+        handle(follower.show(pods, at: time(.now)), from: nil)
+    }
 
     func report(_ problem: String) {
         guard reportedProblems.count < RecorderCore.maxProblems, reportedProblems.insert(problem).inserted else {
@@ -254,7 +267,9 @@ final class RecorderCore {
                 let poller = NodePoller(addressID: addressID, core: self)
                 pollers[addressID] = poller
                 poller.start()
-            case .stop(let addressID): pollers.removeValue(forKey: addressID)?.stop()
+            case .stop(let addressID):
+                pollers.removeValue(forKey: addressID)?.stop()
+                loginGuard.forget(addressID)
             }
         }
     }

@@ -28,10 +28,11 @@ final class MembersFile: Sendable {
 
     var members: [NodeName: ServerAddress] { known.withLock { $0 } }
 
-    /// Writes the file if the members have changed. An empty list is ignored.
+    /// Writes the file if the members have changed. An empty list is ignored. Failed nodes are left out, because
+    /// their addresses must not get the password.
     func save(_ lines: [ClusterView.Node]) {
         var members: [NodeName: ServerAddress] = [:]
-        for line in lines where !line.address.ip.isEmpty && line.address.port > 0 {
+        for line in lines where !line.address.ip.isEmpty && line.address.port > 0 && !line.flags.has(.fail) {
             members[line.id] = ServerAddress(host: line.address.ip, port: line.address.port)
         }
         guard !members.isEmpty, members != self.members else { return }

@@ -244,7 +244,8 @@ package struct WatchSession: Sendable {
         let answering = liveState.servers.keys.sorted().filter { liveState.servers[$0]?.answers == true }
             .prefix(3).compactMap { liveState.address(of: $0) }
         let given = seeds.map(\.description)
-        return given + answering.filter { !given.contains($0) }
+        // The first address gets the password before any flag is known, and a seed may have failed.
+        return answering + given.filter { !answering.contains($0) }
     }
 }
 
