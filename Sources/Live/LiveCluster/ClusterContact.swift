@@ -64,7 +64,9 @@ package struct ClusterContact: Sendable {
             greeting: best.greeting, problems: problems)
     }
 
-    private static func members(of view: ClusterView, _ answers: [ClusterDiscovery.Answer], except barred: FailedAddresses) -> [Member] {
+    private static func members(
+        of view: ClusterView, _ answers: [ClusterDiscovery.Answer], except barred: FailedAddresses
+    ) -> [Member] {
         let answering = Dictionary(
             answers.compactMap { answer in answer.view.myself.map { ($0, answer.address) } }
         ) { first, _ in first }

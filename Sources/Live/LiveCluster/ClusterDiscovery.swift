@@ -55,7 +55,9 @@ struct ClusterDiscovery {
             waiting = waiting.dropFirst(turn.count)
             let barred: FailedAddresses = barredAddresses
             let allowed: [Int] = turn.filter { !barred.contains(seeds[$0]) }
-            failures += turn.filter { !allowed.contains($0) }.map { ($0, RedisError.unreachable(FailedAddresses.reason)) }
+            failures += turn.filter { !allowed.contains($0) }.map {
+                ($0, RedisError.unreachable(FailedAddresses.reason))
+            }
             for (position, result) in zip(allowed, await ask(allowed.map { (nil, seeds[$0]) }, probes: isBlind)) {
                 switch result {
                 case .success(let answer): add(answer)

@@ -42,7 +42,8 @@ struct LoginGuard {
         }
         guard follower.nodes.values.contains(where: { $0.view != nil }) else {
             if follower.addresses.count == 1 { return .granted }
-            return follower.addresses.keys.allSatisfy { $0 >= addressID || tried.contains($0) } ? .afterProbe : .withheld
+            return follower.addresses.keys.allSatisfy { $0 >= addressID || tried.contains($0) }
+                ? .afterProbe : .withheld
         }
         let members: [FollowedNode] = follower.nodes.values.filter { $0.silence == nil && $0.view != nil }
         guard let listed = barred[addressID] ?? Self.failedAddress(of: polled, members) else { return .granted }

@@ -1,16 +1,26 @@
 import FoundationEssentials
 import Glibc
 import OperatingSystem
+import SavedText
 
 /// The directory that an imported model is written to.
 ///
 /// The files are first written to a staging directory. That is renamed as a whole if the target is missing or empty.
-/// Otherwise the files are moved one by one, and leftovers of the earlier import are removed.
+/// Otherwise `Refresh` adds the user's edits, the files are moved one by one, and leftovers of the earlier import are
+/// removed.
 package struct ModelFolder: Sendable {
     package struct Failure: Error, CustomStringConvertible {
         package var description: String
         /// The path is occupied, as opposed to not writable.
         package var isOccupied = false
+    }
+
+    /// What became of the user's edits.
+    package struct Edits: Sendable {
+        /// For each file, the settings that it keeps.
+        package var kept: [(file: String, settings: [String])] = []
+        /// The paths of the earlier files whose edits the new ones may lack.
+        package var copies: [String] = []
     }
 
     /// The file for CLUSTER NODES in a model without Kubernetes.
@@ -49,23 +59,64 @@ package struct ModelFolder: Sendable {
         }
         let manifestFolder = KubernetesObjects.folder
         func isForeign(_ name: String) -> Bool { !Self.replaceableNames.contains("\(manifestFolder)/\(name)") }
-        // An import leaves no empty manifests folder and no other files in it, so such a folder is the user's.
+        // An import leaves no empty manifests folder and no other files in it, so such a folder is the user's, unless
+        // it has the import's objects too.
         if let manifestNames = try? FileManager.default.contentsOfDirectory(atPath: "\(path)/\(manifestFolder)"),
-            manifestNames.isEmpty || manifestNames.contains(where: isForeign)
+            manifestNames.isEmpty || manifestNames.contains(where: isForeign),
+            !SourceFile.exists("\(path)/\(KubernetesObjects.fileName)") || earlierRecord == nil
         {
             throw Failure(
                 description: "\(path): contains a model with manifests; choose another directory", isOccupied: true)
         }
         guard existingEntries.isEmpty || replaces else {
             throw Failure(
-                description:
-                    "\(path): not empty; --force replaces \(Self.writtenNames.joined(separator: ", ")) in it",
+                description: "\(path): not empty; --force refreshes the import in it, and keeps your own settings",
                 isOccupied: true)
         }
     }
 
-    package func write(_ files: [LiveModel.File]) throws(Failure) {
+    private var earlierRecord: ImportRecord? {
+        (try? SourceFile.read("\(path)/\(ImportRecord.fileName)")).flatMap { ImportRecord(text: $0.text) }
+    }
+
+    @discardableResult
+    package func write(_ imported: [LiveModel.File]) throws(Failure) -> Edits {
         try checkOverwrite()
+        let refresh: Refresh
+        do throws(Diagnostic) {
+            var existing: [(name: String, file: SourceFile)] = []
+            for name in Self.writtenNames where SourceFile.exists("\(path)/\(name)") {
+                existing.append((name, try SourceFile.read("\(path)/\(name)")))
+            }
+            refresh = try Refresh(imported, over: existing, earlier: earlierRecord)
+        } catch {
+            throw Failure(description: "\(error)\n\(path): nothing was changed", isOccupied: true)
+        }
+        var edits = Edits(kept: refresh.kept)
+        for name in refresh.displaced { edits.copies.append(try saveCopy(of: name)) }
+        try replace(with: refresh.files + [LiveModel.File(name: ImportRecord.fileName, text: refresh.record.text)])
+        return edits
+    }
+
+    /// Copies a file into a hidden folder, which models don't read, and returns the copy's path.
+    private func saveCopy(of name: String) throws(Failure) -> String {
+        let folder: String = "\(path)/.replaced"
+        let stem: String = "\(folder)/\(name.split(separator: "/").last ?? "")"
+        var copy: String = stem
+        for number in 2... {
+            guard FileKind(at: copy) != .missing else { break }
+            copy = "\(stem).\(number)"
+        }
+        do {
+            try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+            try Self.create(URL(filePath: copy), try SourceFile.read("\(path)/\(name)").text, mode: 0o600)
+        } catch {
+            throw Failure(description: "\(copy): can't be written: \(error.systemMessage)")
+        }
+        return copy
+    }
+
+    private func replace(with files: [LiveModel.File]) throws(Failure) {
         let manager = FileManager.default
         let stagingPath = "\(path).import-\(getpid())"
         defer { try? manager.removeItem(atPath: stagingPath) }
@@ -76,7 +127,10 @@ package struct ModelFolder: Sendable {
             for file in files {
                 let url = URL(filePath: "\(stagingPath)/\(file.name)")
                 try manager.createDirectory(at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
-                try Self.create(url, file.text, mode: isPrivate ? 0o600 : 0o666)
+                // The user's own lines may have a password, so a file never becomes more readable.
+                var earlier = stat()
+                let mode: mode_t = stat("\(path)/\(file.name)", &earlier) == 0 ? earlier.st_mode & 0o666 : 0o666
+                try Self.create(url, file.text, mode: isPrivate ? 0o600 : mode)
             }
         } catch {
             throw Failure(description: "\(path): can't be written: \(error.systemMessage)")

@@ -76,7 +76,8 @@ struct KubernetesObjectsTests {
         let files = names.map { LiveModel.File(name: $0, text: "old\n") }
         try ModelFolder(path, replaces: false).write(files)
         try ModelFolder(path, replaces: true).write([LiveModel.File(name: "environment.yaml", text: "new\n")])
-        #expect(try FileManager.default.contentsOfDirectory(atPath: path) == ["environment.yaml"])
+        #expect(
+            try FileManager.default.contentsOfDirectory(atPath: path).sorted() == [".imported", "environment.yaml"])
         try ModelFolder(path, replaces: true).write(files)
         for name in names {
             let mode = try FileManager.default.attributesOfItem(atPath: "\(path)/\(name)")[.posixPermissions] as? Int

@@ -25,7 +25,7 @@ struct ModelFolderTests {
             let folder = try ModelFolder("\(path)/models/mine/", replaces: false)
             #expect(folder.name == "mine")
             try folder.write(Self.files)
-            #expect(try Self.names(in: "\(path)/models/mine") == ["environment.yaml", "redis.conf"])
+            #expect(try Self.names(in: "\(path)/models/mine") == [".imported", "environment.yaml", "redis.conf"])
             #expect(try Self.names(in: "\(path)/models") == ["mine"])
         }
     }
@@ -33,13 +33,15 @@ struct ModelFolderTests {
     @Test("Existing files are kept unless the user forces the import, which replaces only its own files")
     func present() throws {
         try Self.scratch { path in
-            for name in ["demand.yaml", "environment.yaml", "notes.txt"] {
+            for name in ["environment.yaml", "nodes.txt", "notes.txt"] {
                 try Data("old".utf8).write(to: URL(filePath: "\(path)/\(name)"))
             }
             let refusal = #expect(throws: ModelFolder.Failure.self) { try ModelFolder(path, replaces: false) }
             #expect(refusal?.isOccupied == true && refusal?.description.contains("--force") == true)
             try ModelFolder(path, replaces: true).write(Self.files)
-            #expect(try Self.names(in: path) == ["environment.yaml", "notes.txt", "redis.conf"])
+            #expect(
+                try Self.names(in: path) == [".imported", ".replaced", "environment.yaml", "notes.txt", "redis.conf"])
+            #expect(try String(contentsOfFile: "\(path)/.replaced/environment.yaml", encoding: .utf8) == "old")
             #expect(try String(contentsOfFile: "\(path)/environment.yaml", encoding: .utf8) == "new\n")
         }
     }

@@ -51,7 +51,7 @@ struct ImportCommand: ParsableCommand {
     @Option(name: .shortAndLong, help: ArgumentHelp("The directory to write the model to.", valueName: "directory"))
     var output: String
 
-    @Flag(help: "Overwrite the files of an earlier import. Other files are kept.")
+    @Flag(help: "Refresh an earlier import. Your own settings and files are kept.")
     var force = false
 
     @Option(help: ArgumentHelp("Time between the two readings of each server, 1s to 1h.", valueName: "duration"))
@@ -108,10 +108,14 @@ struct ImportCommand: ParsableCommand {
             // Check the folder before the cluster is queried.
             let folder = try ModelFolder(output, replaces: force)
             let model = try read(as: folder.name)
-            try folder.write(model.files)
+            let edits: ModelFolder.Edits = try folder.write(model.files)
             for remark in model.remarks { Console.error(remark) }
+            for copy in edits.copies {
+                Console.error(
+                    "note: the earlier file is saved as \(copy), since the new one may lack some of your edits")
+            }
             try saveHistory()
-            try printSummary(model)
+            try printSummary(model, edits)
         } catch let error as ModelFolder.Failure {
             Console.error(error.description)
             throw ExitCode(error.isOccupied ? Rehearse.invalidInput : ResultStream.writeFailure)
@@ -163,7 +167,7 @@ struct ImportCommand: ParsableCommand {
     }
 
     /// Prints the known and the estimated values, reading the model as any command would.
-    private func printSummary(_ model: LiveModel) throws {
+    private func printSummary(_ model: LiveModel, _ edits: ModelFolder.Edits) throws {
         let loaded = try ClusterInput([output]).read()
         for warning in loaded.warnings { Console.error(warning.description) }
         let stream = ResultStream()
@@ -175,7 +179,12 @@ struct ImportCommand: ParsableCommand {
         stream.line("\(output): \(cluster)")
         let files = model.files.map(\.name) + (history.source == nil ? [] : [HistoryFile.name])
         paragraph("Written", [files.joined(separator: ", ")])
-        paragraph("Measured", model.measured.map { "\($0.path): \($0.value) (\($0.source))" })
+        if !edits.kept.isEmpty {
+            paragraph("Kept as you stated it", edits.kept.map { "\($0.file): \($0.settings.joined(separator: ", "))" })
+        }
+        let stated: [String] = edits.kept.first { $0.file == "environment.yaml" }?.settings ?? []
+        let measured: [Environment.Provenance] = model.measured.filter { !stated.contains($0.path) }
+        paragraph("Measured", measured.map { "\($0.path): \($0.value) (\($0.source))" })
         let estimatedSettings = loaded.guessed.map(\.subject).joined(separator: ", ")
         paragraph("Still estimated", ["\(estimatedSettings). Add your own values to \(output)/environment.yaml."])
         paragraph("Next", ["rehearse run \(Phrase.shellQuoted(output))"])
