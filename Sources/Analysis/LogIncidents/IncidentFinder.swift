@@ -43,7 +43,9 @@ package struct IncidentFinder {
         list.incidents += resyncLoops
         list.add(finalStates)
         list.addDroppedReplicas()
+        list.addStalls()
         list.incidents += unseen.map { Incident(span: $0.span, events: [$0]) }
+        list.addUnseenFailure()
         incidents = list.incidents.sorted { $0.start.likely < $1.start.likely }
         for index in incidents.indices {
             incidents[index].clockError = logs.impossibleOrder?.difference ?? 0

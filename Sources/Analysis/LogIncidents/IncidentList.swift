@@ -86,8 +86,31 @@ struct IncidentList {
                     || (incident.cause == .droppedReplica && line.time - span.upperBound < LogWindow.sameEvent)
             }
             guard !isExplained else { continue }
-            incidents.append(Incident(cause: .droppedReplica, evidence: [line], span: line.time...line.time))
+            incidents.append(Incident(.droppedReplica, shownOnlyBy: line, mayStopWrites: false))
         }
+    }
+
+    /// A master that waits for its disk or runs a slow script serves no writes, even if nobody flags it.
+    mutating func addStalls() {
+        let known: [ClosedRange<Int>] = incidents.map(\.span)
+        for (kind, cause) in [(LogMessage.Kind.slowDisk, LoggedCause.slowDisk), (.slowScript, .slowScript)] {
+            let lines: [LogEntry] = logs.entries[...].all(kind).filter { line in
+                !known.contains { $0.overlaps(line.time - Self.aftermath...line.time + Self.aftermath) }
+            }
+            let parts: [Incident] = lines.map { Incident(cause, shownOnlyBy: $0, mayStopWrites: false) }
+            for var stall in parts.joined(within: Self.aftermath) {
+                stall.periods = stall.evidence.filter { $0.role == .master }.map(DownPeriod.init(around:))
+                incidents.append(stall)
+            }
+        }
+    }
+
+    /// The logs may have only the beginning or the end of a failure.
+    mutating func addUnseenFailure() {
+        guard incidents.isEmpty,
+            let line = logs.entries[...].last(.suspected, .cleared, .clearedMaster, .clearedReplica)
+        else { return }
+        incidents.append(Incident(.unknown, shownOnlyBy: line, mayStopWrites: line.kind != .clearedReplica))
     }
 
     /// A trouble is an incident by itself, unless an outage has led to it.
@@ -119,6 +142,21 @@ struct IncidentList {
                 (incidents[related].cause, incidents[related].trouble) = (cause, state)
             }
         }
+    }
+}
+
+extension Incident {
+    /// An incident of an unknown length.
+    fileprivate init(_ cause: LoggedCause, shownOnlyBy line: LogEntry, mayStopWrites: Bool) {
+        let periods: [DownPeriod] = mayStopWrites ? [DownPeriod(around: line)] : []
+        self.init(periods: periods, cause: cause, evidence: [line], span: line.time...line.time)
+    }
+}
+
+extension DownPeriod {
+    /// Writes may have stopped for any time around this line.
+    fileprivate init(around line: LogEntry) {
+        self.init(start: Moment(line.time, .unknown), end: Moment(line.time, .inferred), isCertain: false)
     }
 }
 

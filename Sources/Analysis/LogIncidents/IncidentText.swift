@@ -21,6 +21,8 @@ package struct IncidentText {
         }.distinct
     }
 
+    private var observers: [String] { incident.evidence.map { logs.servers[$0.server].name }.distinct }
+
     package var summary: String {
         let observer: String = incident.evidence.last.map { logs.servers[$0.server].name } ?? "a server"
         if incident.cause == .resyncLoop {
@@ -40,6 +42,10 @@ package struct IncidentText {
             case _ where incident.unlogged.first?.kind == .stopped:
                 "\(victims.brief) was deleted, and its log of that time is gone"
             case _ where !incident.unlogged.isEmpty: "\(victims.brief) restarted, and its log of that time is gone"
+            case .slowDisk: "\(observers.brief) waited for a slow disk"
+            case .slowScript: "\(observers.brief) ran a slow script"
+            case .unknown where incident.evidence.first?.message.node != nil:
+                "\(observer) missed \(logs.name(of: logs.identity(ofNode: incident.evidence[0].message.node)) ?? "a server")"
             case .failedSaves: "\(observer) could not save"
             case .tooFewReplicas: "\(observer) lost a replica"
             case .unknown: "\(observer) had cluster_state:fail"
@@ -151,6 +157,11 @@ package struct IncidentText {
         case .hangOrCut: "a hang or a network cut. It went silent, and the same process went on later."
         case .unknown where incident.faults.first?.leftLinkOpen == true:
             "a hang, a network cut, a dead host or a slow shutdown. It went silent, and left its connections open."
+        case .slowDisk where incident.faults.isEmpty:
+            "an fsync took more than 2 s, which can block the server for an unknown time."
+                + (observers.count > 1 ? " Several servers had that at once, which points to shared storage." : "")
+        case .slowScript:
+            "a script ran for longer than busy-reply-threshold. Its server answers nothing else meanwhile."
         case .slowDisk: "a slow disk. The server began a write while an fsync was overdue, and then went silent."
         case .manualFailover: "a manual failover (CLUSTER FAILOVER), by a person, a hook or an operator."
         case .lostQuorum: "a lost quorum. Without a majority of the masters, no replica can be elected."
@@ -179,6 +190,10 @@ package struct IncidentText {
             return incident.evidence.first?.kind == .replicaTimedOut
                 ? "check the replica's log and network. If it was loading its data, raise repl-timeout."
                 : "raise client-output-buffer-limit replica. rehearse capacity sizes it."
+        }
+        if incident.cause == .slowScript { return "check SLOWLOG GET on \(observers.brief)." }
+        if incident.cause == .slowDisk, incident.faults.isEmpty {
+            return "check the latency of the storage of \(observers.brief)."
         }
         guard let fault = incident.faults.first, !incident.isPartOfEvent(fault) else { return nil }
         let victim: String = fault.name ?? "the server that failed"

@@ -77,6 +77,16 @@ extension AftermathTests {
                 == ["a worker died or was cut off and master cache-0 was deleted"])
     }
 
+    @Test(arguments: [
+        ("Asynchronous AOF fsync is taking too long (disk is busy?).", "cache-0 and cache-1 waited for a slow disk"),
+        ("Slow script detected: still in execution after 5000 milliseconds.", "cache-0 and cache-1 ran a slow script"),
+        ("Clear FAIL state for node \(old): master without slots", "cache-1 missed node aaaaaaaa"),
+    ])
+    func aTraceOfDowntimeIsAnIncident(line: String, summary: String) throws {
+        let logs: [[String]] = ["10.0", "11.0"].map { running + ["\($0) M \(line)"] }
+        #expect(try text(logs).map(\.summary) == [summary] && finder(logs).incidents[0].downtime.longest == nil)
+    }
+
     @Test func aSecondRestartBeforeTheRecoveryIsNamed() throws {
         let earlier: [String] = start.map { $0.replacing("21.0", with: "19.0") }
         #expect(try text([running + earlier + start + serving])[0].summary.contains("cache-0 restarted again"))

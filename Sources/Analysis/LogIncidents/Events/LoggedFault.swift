@@ -11,6 +11,8 @@ package enum LoggedCause: String {
     case workerLost, newAddresses, cannotStart, notJoined, failedSaves, replicationFails, tooFewReplicas
     /// A master closed the connection of a replica that did not keep up.
     case droppedReplica
+    /// A script ran for longer than busy-reply-threshold.
+    case slowScript
     case unknown
 }
 
