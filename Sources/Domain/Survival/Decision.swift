@@ -245,6 +245,9 @@ extension ClusterState {
         if structureMatters, !knowsPlacement, fault.kind.dependsOnPlacement { needs.append(.placement) }
         if case .loseUnknownZone = fault { needs.append(.zones) }
         if case .loseDomain = fault, !model.evidence.workers.isKnown { needs.append(.zones) }
+        if case .loseDomain(let domain) = fault, domain.kind == "zone", model.mayHaveNFSServer(in: domain) {
+            needs.append(.storageZone)
+        }
         if hasUnknownConfiguration { needs.append(.configuration) }
         if !unreadItems(affecting: fault.kind).isEmpty { needs.append(.notUnderstood) }
         if fault.kind == .rollingRestart, kubernetes?.restartsEveryPod == false { needs.append(.restartProcedure) }

@@ -84,6 +84,8 @@ package enum MissingEvidence: String, Sendable, CaseIterable {
     case restartProcedure
     /// Whether the volumes are on NFS, and whether that is redundant.
     case storage
+    /// Whether the NFS server is lost with a zone of the workers.
+    case storageZone
     /// The servers may be pods, and the event depends on their manifests.
     case manifests
     /// The downtime is too close to its limit for the runs that were made.

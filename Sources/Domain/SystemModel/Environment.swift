@@ -230,7 +230,7 @@ package struct Environment: Sendable {
         package var reclaim = Distribution.uniform(11e9, 15e9)
 
         /// Whether it is one host, or a service that fails over. With `auto`, the volumes decide.
-        package enum Server: String, Sendable, CaseIterable { case auto, single, redundant }
+        package enum Server: String, Sendable, CaseIterable { case auto, single, outside, redundant }
         package enum Export: String, Sendable, CaseIterable { case sync, async }
         package enum Version: String, Sendable, CaseIterable { case v41 = "4.1", v3 = "3" }
         package init() {}

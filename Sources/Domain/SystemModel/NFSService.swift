@@ -1,3 +1,4 @@
+import Kubernetes
 import RedisCluster
 
 /// The NFS server or service on which a cluster keeps its files.
@@ -11,6 +12,7 @@ package struct NFSService: Sendable, Equatable {
 
     /// The key of `--set` that states it.
     package static let setting: String = "environment.nfs.server"
+    package static let regionalProduct: String = "Amazon EFS"
 }
 
 extension SystemModel {
@@ -29,6 +31,20 @@ extension SystemModel {
 
     /// The failure of one host takes the files of all servers away.
     package var hasSingleNFSServer: Bool { nfsService?.isRedundant == false }
+
+    /// The NFS server may be in this zone without being one of its workers, whose loss is simulated. No replica could
+    /// then save nodes.conf and take over.
+    package func mayHaveNFSServer(in zone: FaultDomain) -> Bool {
+        guard isOnNFS else { return false }
+        let host = kubernetes?.objects.nodes.first { $0.name == kubernetes?.nfsServerNode }
+        if let host, let name = host.zone { return name == zone.name && !zone.workers.contains(host.name) }
+        switch environment.nfs.server {
+        case .outside, .redundant: return false
+        case .single: return true
+        // Most services have a tier with one zone. That of EFS can't be mounted from others without further options.
+        case .auto: return kubernetes?.nfsProduct != NFSService.regionalProduct
+        }
+    }
 
     /// Some server freezes within seconds if its storage stops answering, because it waits for an fsync of its AOF.
     package var writesWaitForStorage: Bool {

@@ -87,6 +87,7 @@ package struct MissingEvidenceText {
         case .restartProcedure: "how the pods are restarted, since updateStrategy is OnDelete or has a partition"
         case .storage where model.isOnNFS: "whether the NFS service is redundant"
         case .storage: "whether the volumes are on NFS"
+        case .storageZone: "whether the NFS server is in that zone, which would stop all writes"
         case .manifests: "the manifests, if these servers are pods"
         case .moreRuns: "whether the p99 downtime is below the limit"
         case .moreTime: "whether the cluster recovers, since it is still at work after more than 12 hours"
@@ -140,7 +141,7 @@ package struct MissingEvidenceText {
         case .separateHosts: "each address is a separate host"
         case .clusterOperator: "the operator runs, and acts like its version \(release?.simulatedTag ?? "")"
         case .roles, .replicaCount, .placement, .zones, .configuration, .restartProcedure, .storage, .manifests,
-            .moreRuns, .moreTime, .notUnderstood, .dataset, .capacity:
+            .moreRuns, .moreTime, .notUnderstood, .dataset, .capacity, .storageZone:
             nil
         }
     }
@@ -158,6 +159,8 @@ package struct MissingEvidenceText {
         case .placement where state.kubernetes != nil, .manifests: kubernetesQuery
         case .storage where model.isOnNFS: "rehearse CLUSTER --set \(NFSService.setting)=redundant    # or single"
         case .storage: "kubectl get storageclass,pv -o yaml > storage.yaml    # and pass that file too"
+        case .storageZone:
+            "rehearse CLUSTER --set \(NFSService.setting)=outside    # or redundant, if it spans zones"
         case .zones: zonesCommand
         case .capacity where Overload(model)?.mayFit == true:
             "rehearse capacity CLUSTER    # names the measurement that decides"

@@ -166,7 +166,9 @@ package struct OverviewHeadline {
             return "; but all servers are on one host"
         }
         if accepted.contains(.loseZone) || ignoresZones { return "" }
-        if study.verdict(of: .loseZone).needs.contains(.zones) { return "; the loss of a zone is undecided" }
+        if study.verdict(of: .loseZone).needs.contains(where: [.zones, .storageZone].contains) {
+            return "; the loss of a zone is undecided"
+        }
         return remark(on: .loseZone) == nil ? "" : "; but all servers are in one zone"
     }
 
@@ -253,6 +255,7 @@ package struct OverviewHeadline {
         if verdict.needs.contains(.zones) {
             return "a zone dies: unknown, because the input has no zone for some servers"
         }
+        if verdict.needs.contains(.storageZone) { return "a zone dies: unknown, because it may have the NFS server" }
         return state.zones.count == 1 ? "the zone dies: all servers are in \(state.zones[0].displayName)" : nil
     }
 }

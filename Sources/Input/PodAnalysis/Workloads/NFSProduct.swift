@@ -1,10 +1,11 @@
 import SavedText
+import SystemModel
 
 /// Recognises the managed and highly available NFS services, which outlive the failure of a host.
 package enum NFSProduct {
     /// Parts of the names of their drivers, provisioners and servers.
     private static let known: [(name: String, parts: [String])] = [
-        ("Amazon EFS", ["efs.csi.aws.com", ".efs."]),
+        (NFSService.regionalProduct, ["efs.csi.aws.com", ".efs."]),
         ("Amazon FSx", ["fsx.openzfs.csi.aws.com", ".fsx."]),
         ("Filestore", ["filestore.csi.storage.gke.io", "com.google.csi.filestore"]),
         ("Azure Files", ["file.csi.azure.com", "kubernetes.io/azure-file", ".file.core.windows.net"]),

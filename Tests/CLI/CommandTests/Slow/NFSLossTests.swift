@@ -58,6 +58,13 @@ struct NFSLossTests {
         #expect(try Tool.run(command + ["--set", "environment.nfs.server=single"]).status == 2)
     }
 
+    @Test(arguments: [("auto", 3), ("single", 3), ("outside", 0), ("redundant", 0)] as [(String, Int32)])
+    func aZoneMayHoldTheServer(server: String, status: Int32) throws {
+        let settings = ["workers=3", "zones=3", "environment.nfs.server=\(server)"].flatMap { ["--set", $0] }
+        let result = try Tool.run([Tool.twoNodes, "--fail-on", "lose-zone", "--no-advice"] + settings)
+        #expect(result.status == status && result.output.contains("=outside") == (status == 3 || server == "outside"))
+    }
+
     @Test func runSimulatesIt() throws {
         let result = try Tool.run("run", Tool.twoNodes, "lose-nfs", "--runs", "2", "-o", "json")
         #expect(result.status == 0 && result.output.contains("storage is unavailable"))
