@@ -75,11 +75,16 @@ enum VolumeManifest {
             labels: metadata.labels, requestBytes: 0, accessModes: [])
         claim.selectedNode = metadata.annotations["volume.kubernetes.io/selected-node"]
         claim.isTerminating = metadata.isTerminating
+        requireSize(of: object)
         if let spec = object.child("spec") {
             claim.accessModes = accessModes(spec)
             let resources = spec.child("resources")
             let requests = resources?.child("requests")
-            claim.requestBytes = requests?.quantity("storage")?.units ?? 0
+            let size: Int? = requests?.quantity("storage")?.units
+            claim.requestBytes = size ?? 0
+            if size == 0, let node = requests?.value("storage") {
+                requests?.refuse(node, "storage", "Kubernetes needs a size above 0", "write a size such as 8Gi")
+            }
             requests?.finish()
             resources?.finish()
             claim.storageClass = className(spec, metadata)
@@ -92,6 +97,21 @@ enum VolumeManifest {
         claim.phase = status?.value("phase", PersistentVolumeClaim.Phase.self) ?? .pending
         status?.finish()
         return claim
+    }
+
+    /// Kubernetes creates no claim without a size (validation.go, ValidatePersistentVolumeClaimSpec).
+    private static func requireSize(of claim: ManifestFields) {
+        var parent: YAMLNode = claim.node
+        var location: InputLocation = parent.location
+        for key in ["spec", "resources", "requests", "storage"] {
+            guard let entry = parent.entries?.first(where: { $0.key == key }) else { break }
+            (parent, location) = (entry.value, entry.keyLocation)
+            // An invalid value has an error of its own.
+            if key == "storage" ? !parent.isNull : !parent.isNull && parent.entries == nil { return }
+        }
+        claim.notes.log.error(
+            at: location, "a claim without a size", "Kubernetes can't create it, so its pod never starts",
+            instead: "write resources: {requests: {storage: 8Gi}} under its spec, and check the indentation")
     }
 
     static func storageClass(_ object: ManifestFields) -> StorageClass {
