@@ -30,12 +30,19 @@ package struct WorkerShape: Sendable, Equatable {
         let shapes: [WorkerShape] = matching.map { machine in
             // An estimate: the system and the kubelet reserve 0.1 cores plus 1 %, and 1 GiB plus 8 %.
             let freeTenthsOfCore: Int = machine.cores * 99 / 10 - 1
-            let freeGibibytes: Int = machine.gibibytes * 92 / 100 - 1
+            let freeGibibytes: Int = min(machine.gibibytes * 92 / 100 - 1, allocatableOnAKS(of: machine))
             return WorkerShape(
                 cores: cores ?? Double(freeTenthsOfCore) / 10, bytes: bytes ?? Double(freeGibibytes) * 0x1p30,
                 machine: cores == nil && bytes == nil ? machine : nil)
         }
         return shapes.sorted { $0.weight < $1.weight }
+    }
+
+    /// In whole GiB. With its default of 250 pods, AKS reserves a quarter of the memory, up to 5,050 MB, and 100Mi for
+    /// evictions (azure-aks-docs, node-resource-reservations.md). The kernel keeps about 2 % before that.
+    private static func allocatableOnAKS(of machine: Machine) -> Int {
+        let capacity: Double = 0.98 * Double(machine.gibibytes) * 1024
+        return Int((capacity - min(capacity / 4, 5050) - 100) / 1024)
     }
 
     /// The amount of hardware in GiB. A core counts as 8 GiB, and so does the upkeep of a worker.

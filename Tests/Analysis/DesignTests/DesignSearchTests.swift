@@ -1,9 +1,10 @@
 import Capacity
-import Design
 import RedisCluster
 import Survival
 import SystemModel
 import Testing
+
+@testable import Design
 
 @Suite("The search for a design")
 struct DesignSearchTests {
@@ -106,6 +107,12 @@ struct DesignSearchTests {
                 #expect(worker.bytes < Double(machine.gibibytes) * 0x1p30)
             }
         }
+    }
+
+    @Test("A machine has its allocatable memory on AKS too", arguments: [(8, 5.9), (16, 11.9), (32, 27.0)])
+    func reservedMemory(gibibytes: Int, onAKS: Double) {
+        let shapes = WorkerShape.choices(cores: nil, bytes: nil).filter { $0.machine?.gibibytes == gibibytes }
+        #expect(!shapes.isEmpty && shapes.allSatisfy { (onAKS - 1...onAKS).contains($0.bytes / 0x1p30) })
     }
 
     @Test("Too few workers of a stated size are refused, with the resource that they lack")
