@@ -119,6 +119,14 @@ struct SeriesForecastTests {
         #expect(forecast.highestPeak(afterDays: 365) > 1.4 * forecast.peak)
     }
 
+    @Test(arguments: [0, 0.01])
+    func growthThatStoppedEarlyInAShortHistoryMayResume(noise: Double) throws {
+        let paused = SeriesForecast(try series(noise: noise) { 1000 + 4 * min($0, 20) })
+        #expect((paused.slope ?? 4) < 1 && paused.highestPeak(afterDays: 365) > 2 * paused.peak)
+        let ended = SeriesForecast(try series(days: 300, noise: noise) { 1000 + 4 * min($0, 150) })
+        #expect(ended.highestPeak(afterDays: 365) < 1.1 * ended.peak)
+    }
+
     @Test(arguments: [3, 5])
     func aFewBusyDaysNearTheStartAreAPeakAndNoStep(length: Int) throws {
         for first in 0..<12 {

@@ -6,7 +6,7 @@ package struct GrowthReading: Sendable {
     package enum Basis: Sendable, Equatable {
         /// The pace of so many of the last days continues.
         case pace(days: Int)
-        /// The pace is one standard error above the measured one.
+        /// The pace is nearly one standard error above the measured one.
         case hiddenByNoise
         /// The growth follows the high end of its range.
         case highEnd
@@ -14,6 +14,8 @@ package struct GrowthReading: Sendable {
         /// The highest day of each month keeps rising faster than the other days.
         case highestDays
         case moreSteps
+        /// The growth that stopped on this day has only paused.
+        case resumes(CivilDate)
         /// The drop on this day was no regular purge.
         case noPurge(CivilDate)
         /// The peak of these days comes back.
@@ -23,7 +25,7 @@ package struct GrowthReading: Sendable {
         package var isTrend: Bool {
             switch self {
             case .pace, .compound: true
-            case .hiddenByNoise, .highEnd, .highestDays, .moreSteps, .noPurge, .peak: false
+            case .hiddenByNoise, .highEnd, .highestDays, .moreSteps, .resumes, .noPurge, .peak: false
             }
         }
     }

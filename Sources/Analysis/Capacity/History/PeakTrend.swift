@@ -101,10 +101,10 @@ struct PeakTrend {
     /// The increase per day, on the last day.
     var slope: Double { isCompound ? rise * level : rise }
 
-    /// The same line, steeper by one standard error. A decline counts as level.
+    /// The same line, steeper by nearly one standard error. A decline counts as level.
     var steeper: PeakTrend {
         var other: PeakTrend = self
-        other.rise = max(0, rise) + (isCompound ? error / level : error)
+        other.rise = max(0, rise) + 0.85 * (isCompound ? error / level : error)
         return other
     }
 

@@ -64,12 +64,23 @@ package struct SeriesForecast: Sendable {
         if trend.days.count < usual.span { paceDays = trend.days.count }
         if steps.count(where: { $0.change > 0 }) > 1, let raw = PeakTrend(usual) { rivals.append((.moreSteps, raw)) }
         readings = rivals.map { GrowthReading(basis: $0, amount: Demand.Amount(peak, growth: growth(of: $1))) }
-        if !isKnown { readRecentPaces(of: usual.levelled(steps)) }
+        if isKnown { readPause(of: usual, grows: grows) } else { readRecentPaces(of: usual.levelled(steps)) }
         // A quiet season hides the growth from year to year, which the next high season may have all the same.
         let yearly: PeakTrend? = grows ? nil : rivals.first { $0.basis == .pace(days: usual.span) }?.trend
         readings += singlePeaks.filter { !$0.setsPeak }.map { recurrence(of: $0, growingWith: yearly) }
         let level: Double = max(trend.level, peak / 10)
         if level > 0 { spread = (window.last(days: 91).noise / level, trend.scatter / level, trend.error / level) }
+    }
+
+    /// Growth that has stopped in the last months may resume.
+    private mutating func readPause(of series: DailySeries, grows: Bool) {
+        guard let pause = PausedGrowth(in: series) else { return }
+        if !pause.hasEnded {
+            let amount = Demand.Amount(peak, growth: .linear(perMonth: pause.slope * Self.daysPerMonth))
+            readings.append(GrowthReading(basis: .resumes(pause.stop), amount: amount))
+        } else if !grows {
+            readings.removeAll(where: \.basis.isTrend)
+        }
     }
 
     /// Adds those that are clearly faster than the trend.

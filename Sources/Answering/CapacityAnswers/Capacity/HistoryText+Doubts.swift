@@ -76,6 +76,7 @@ extension HistoryText {
             case .compound: "if the growth compounds, at \(pace)"
             case .highestDays: "at the pace of each month's highest day, \(pace)"
             case .moreSteps: "if its steps continue, at \(pace)"
+            case .resumes(let date): "if the growth that stopped around \(date) resumes, at \(pace)"
             case .noPurge(let date): "if the drop of \(date) was no regular purge, at \(pace)"
             case .peak(let dates): "if the peak of \(dates.lowerBound) recurs"
             }
