@@ -53,6 +53,15 @@ extension LoadedModel {
         return Overload(current.withDataset.model)?.isAssumed == false ? current : stated
     }
 
+    /// Servers have survived their peaks under the memory limit of `old`. A lower one needs those peaks as evidence.
+    package func notingUnknownPeaks(measuredOn old: SystemModel) -> LoadedModel {
+        func limit(_ model: SystemModel) -> Double { ClusterSite(model, placesPods: false).memoryLimit ?? .infinity }
+        guard model.workload?.demand.lacksMemoryPeaks == true, limit(model) < limit(old) else { return self }
+        var changed = model
+        changed.workload?.demand.observed.gaps.append(.peaks)
+        return replacingModel(by: changed)
+    }
+
     /// The same model with CPU requests and limits that let its servers load faster, and the new values; nil if no
     /// change helps.
     package var withMoreCPU: (model: SystemModel, rise: ProcessorRise)? {

@@ -5,12 +5,17 @@ extension Demand {
         /// The parts of a measured workload that the measurement could not quantify.
         package var gaps: [Gap] = []
 
+        /// The servers' memory was measured, but not how high it has been.
+        package var lacksPeaks: Bool {
+            servers.contains { $0.residentMemory > 0 } && !servers.contains { $0.peakMemory > 0 }
+        }
+
         package init() {}
     }
 
     /// A part of a workload that exists, but whose amount is unknown. The raw values appear in workload files.
     package enum Gap: String, Sendable, CaseIterable {
-        case keys, valueSizes, requests, shards, replies
+        case keys, valueSizes, requests, shards, replies, peaks
     }
 
     /// The state of one server when it was measured. Sizes are in bytes. An amount is 0 if it was not measured.
@@ -36,6 +41,14 @@ extension Demand {
         package var residentMemory: Double = 0
         /// The resident memory that neither its allocations nor the workload's fragmentation explain.
         package var excessMemory: Double = 0
+        /// Its `used_memory_peak`, and the part of that which `maxmemory` allowed, if it is far above today's use.
+        package var peakMemory: Double = 0
+        package var peakUsedMemory: Double = 0
+        /// The memory that its last snapshot or AOF rewrite copied, and the seconds that this fork took.
+        package var copiedMemory: Double = 0
+        package var forkSeconds: Double = 0
+        /// The writes since its start that neither its data nor its measured load explains.
+        package var burstBytes: Double = 0
         /// The memory of its host, according to the server.
         package var hostMemory: Double = 0
         /// Its own `maxmemory` and `maxclients`, if they differ from the cluster's.
@@ -60,6 +73,9 @@ extension Demand {
         package var evicts: Bool = false
         /// Its `aof_delayed_fsync` was rising.
         package var delaysFsyncs: Bool = false
+
+        /// The most memory that it is known to have needed.
+        package var neededMemory: Double { max(peakMemory, residentMemory + copiedMemory) }
 
         package init() {}
     }

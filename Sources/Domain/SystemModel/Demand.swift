@@ -17,6 +17,8 @@ package struct Demand: Sendable {
     package var lifetime: Double?
     /// The keys that are created per second; 0 if unknown.
     package var newKeys = Amount(0)
+    /// The keys without a TTL that a measurement saw accumulate, per second; 0 if it saw none.
+    package var accumulatingKeys = 0.0
     package var reads = Amount(0)
     package var writes = Amount(0)
     /// Client connections to each server.
@@ -31,6 +33,8 @@ package struct Demand: Sendable {
     package var peak = Peak()
     /// The fraction of all requests that go to one key, 0 ... 1.
     package var hotKey = 0.0
+    /// The largest fraction of a server's memory that writes touch during a fork, 0 ... 1. They are random within it.
+    package var writeSpread = 1.0
     /// The key count of the fullest shard divided by that of the average shard; at least 1.
     package var hottestShard = 1.0
     /// The same ratio for requests; nil means equal to `hottestShard`.
@@ -259,6 +263,8 @@ package struct Demand: Sendable {
         for amount in [\Demand.keys, \.newKeys, \.reads, \.writes, \.connections] {
             later[keyPath: amount].value = self[keyPath: amount].after(months: months)
         }
+        // The keys that accumulate have no TTL, so the number of those that expire stays the same.
+        if hasMeasuredGrowth, later.keys.value > 0 { later.expiring = expiring * keys.value / later.keys.value }
         // If all keys expire, their number stops growing once as many expire as are created.
         if let steadyStateKeys = later.levelOfExpiringKeys, expiring == 1 {
             later.keys.value = min(later.keys.value, max(keys.value, steadyStateKeys))

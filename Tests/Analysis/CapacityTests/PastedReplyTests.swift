@@ -19,14 +19,14 @@ struct PastedReplyTests {
         for model in [try cluster.capacity(), try cluster.capacity("demand.keys=90k")] {
             #expect(model.uses(model.demand).allSatisfy { (410e6...430e6).contains($0.memory.used) })
         }
-        #expect(try cluster.capacity().demand.openGaps == [.requests])
-        #expect(try cluster.capacity("demand.reads=100").demand.openGaps.isEmpty)
+        #expect(try cluster.capacity().demand.openGaps == [.requests, .shards])
+        #expect(try cluster.capacity("demand.reads=100", "demand.hottestShard=1").demand.openGaps.isEmpty)
     }
 
     @Test("A load without a rate is unknown, even beside typed keys")
     func commandStatistics() throws {
         let cluster = try TroubledCluster("# Commandstats\ncmdstat_get:calls=7000000,usec=9000000,usec_per_call=1.29\n")
-        #expect(try cluster.capacity().demand.openGaps == [.keys, .requests])
+        #expect(try cluster.capacity().demand.openGaps == [.keys, .requests, .shards])
         #expect(try cluster.capacity("demand.keys=1k").demand.missingMeasurements?.contains("INFO all") == true)
     }
 

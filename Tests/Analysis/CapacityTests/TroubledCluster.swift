@@ -31,9 +31,9 @@ struct TroubledCluster {
 
     /// One or more readings of all masters, 10 s apart. Each lists the fields in which the second master differs from
     /// a healthy one.
-    init(readings: [String: String]...) throws {
+    init(readings: [String: String]..., masters: Int = 3) throws {
         let replies = readings.enumerated().flatMap { reading, fields in
-            (0..<3).map { Self.info(of: $0, after: 10 * reading, $0 == 1 ? fields : [:]) }
+            (0..<masters).map { Self.info(of: $0, after: 10 * reading, $0 == 1 ? fields : [:]) }
         }
         try self.init(replies.joined())
     }

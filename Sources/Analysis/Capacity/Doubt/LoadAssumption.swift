@@ -4,7 +4,7 @@ import Statistics
 package import SystemModel
 
 /// Something besides the thread's speed that a limit depends on, and that the input does not show.
-package enum LoadAssumption: Sendable {
+package enum LoadAssumption: Sendable, Equatable {
     /// The main thread does all socket work, although there are I/O threads.
     case ioThreads
     /// Each connection has one request at a time, although there are signs of shared ones.
@@ -15,6 +15,8 @@ package enum LoadAssumption: Sendable {
     case fsyncSpread
     case workerLink
     case storageLink
+    /// Writes go to random keys, although measured forks copied only this fraction of the memory.
+    case writeSpread(Double)
 
     /// In bytes per second: 100 Gbit/s.
     package static let fastestLink: Double = 12.5e9
@@ -37,6 +39,7 @@ package enum LoadAssumption: Sendable {
         case .fsyncSpread: best.server.fsyncSpread = 1
         case .workerLink: best.hardware.workerBandwidth = max(demand.hardware.workerBandwidth, Self.fastestLink)
         case .storageLink: best.hardware.storageBandwidth = Self.fastestLink
+        case .writeSpread(let measured): best.writeSpread = measured
         }
         return best
     }
@@ -81,14 +84,16 @@ extension CapacityModel {
     var openAssumptions: [LoadAssumption] { threadAssumptions.filter { demand.isMeasured || $0 == .ioThreads } }
 
     /// False if every limit is judged by its estimate.
-    package var mayHaveUndecidedLimits: Bool { demand.isMeasured || !openAssumptions.isEmpty }
+    package var mayHaveUndecidedLimits: Bool { demand.isMeasured || !openAssumptions.isEmpty || measuredSpread != nil }
 
     /// The workload at the favourable end of the thread's speed, and of every open assumption.
     package var favourableDemand: Demand {
-        guard demand.isMeasured else { return demand.favoured(by: openAssumptions) }
+        let open: [LoadAssumption] =
+            openAssumptions + [measuredSpread.map(LoadAssumption.writeSpread)].compactMap(\.self)
+        guard demand.isMeasured else { return demand.favoured(by: open) }
         let links: [LoadAssumption] = [.network, .storageBandwidth].compactMap(assumedLink)
         let speedUp: Double = demand.hasTypedCosts ? 1 : range(around: 1).high
-        return demand.favoured(by: openAssumptions + links).withCosts(times: 1 / speedUp)
+        return demand.favoured(by: open + links).withCosts(times: 1 / speedUp)
     }
 
     private var fsyncAssumption: LoadAssumption? {

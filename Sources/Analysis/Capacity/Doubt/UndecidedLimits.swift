@@ -17,6 +17,8 @@ package struct UndecidedLimits: Sendable {
     package private(set) var isThroughputUndecided: Bool = false
     /// Each undecided link, with its highest use.
     package private(set) var links: [(link: LoadAssumption, use: LimitUse)] = []
+    /// The fullest limit of memory that is reached only with the assumed spread of writes, and the measured spread.
+    package private(set) var forks: (use: LimitUse, spread: Double)?
     package private(set) var names: Set<LimitUse.Name> = []
     private var assumptions: [LoadAssumption] = []
     /// The factor on the thread's costs at the favourable end.
@@ -48,6 +50,7 @@ package struct UndecidedLimits: Sendable {
         } else if throughput?.isReached == true, model.openAssumptions.contains(.strayCalls) {
             assumptions = [.strayCalls]
         }
+        addForks(of: model, at: amounts)
         let linked: [LimitUse] = model.demand.isMeasured ? Self.doubtedLinks(of: model, at: amounts) : []
         assumptions += linked.compactMap { model.assumedLink(behind: $0.name) }
         guard !isEmpty || !linked.isEmpty else { return }
@@ -64,6 +67,21 @@ package struct UndecidedLimits: Sendable {
     /// The workload at the favourable end of everything that is undecided. Only the known limits remain with it.
     package func favourable(_ demand: Demand) -> Demand {
         demand.favoured(by: assumptions).withCosts(times: costFactor)
+    }
+
+    private mutating func addForks(of model: CapacityModel, at amounts: Demand) {
+        guard let spread = model.measuredSpread else { return }
+        func reached(in model: CapacityModel) -> [LimitUse] {
+            model.limits(amounts).filter { CapacityModel.limitsOfForks.contains($0.name) && $0.ratio > 1 }
+        }
+        let assumed: [LimitUse] = reached(in: model)
+        guard !assumed.isEmpty else { return }
+        let certain = reached(in: model.replacingDemand(by: model.demand.favoured(by: [.writeSpread(spread)])))
+        let doubted: [LimitUse] = assumed.filter { limit in !certain.contains { $0.name == limit.name } }
+        guard let fullest = doubted.worstViolation ?? doubted.first else { return }
+        forks = (fullest, spread)
+        names.formUnion(doubted.map(\.name))
+        assumptions.append(.writeSpread(spread))
     }
 
     private static func isUndecided(_ throughput: Throughput, in model: CapacityModel) -> Bool {

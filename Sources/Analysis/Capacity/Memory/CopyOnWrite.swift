@@ -28,8 +28,11 @@ package struct CopyOnWrite: Sendable {
     }
 
     private var pools: [Pool] = []
+    /// The fraction of each pool that writes can touch.
+    let spread: Double
 
     package init(_ demand: Demand, directives: SizingDirectives, layout: StorageLayout) {
+        spread = demand.writeSpread
         let allocator: Allocator = demand.server.bundledAllocator ? .bundled : .system
         let memory = ValueMemory(allocator: allocator, layout: layout, directives: directives)
         let nameLengths = demand.keySize.points
@@ -126,7 +129,7 @@ package struct CopyOnWrite: Sendable {
     /// Bytes duplicated by writes to random keys while a child is running.
     package func duplicated(keys: Double, writes: Double, fragmentation: Double = 1) -> Double {
         pools.reduce(Self.idle) { sum, pool in
-            let pages = keys * pool.bytesPerKey * fragmentation / Self.page
+            let pages = keys * spread * pool.bytesPerKey * fragmentation / Self.page
             return pages > 0 ? sum + Self.page * pages * (1 - exp(-writes * pool.touches / pages)) : sum
         }
     }

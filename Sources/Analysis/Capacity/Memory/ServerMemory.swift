@@ -9,6 +9,8 @@ package enum MemoryState: String, Sendable, CaseIterable {
     case rewrite = "AOF rewrite"
     case snapshot
     case resync = "full resync"
+    /// A peak or a fork that the server has had. It is listed only if it exceeds all forecasts.
+    case measured = "measured peak"
 }
 
 /// One server's memory in one state, as named parts in bytes.
@@ -68,10 +70,11 @@ package struct ServerMemory: Sendable {
     package var resync: FullResync
     package var isMaster: Bool
     /// The states that the configuration allows, starting with the steady one.
-    var states: [MemoryState] = MemoryState.allCases
+    var states: [MemoryState] = MemoryState.allCases.filter { $0 != .measured }
     /// The files, if they are on a memory-backed volume. Unlike the page cache, they can't be reclaimed.
     package var filesInMemory: FileUse?
     var observed = ObservedMemory()
+    var peaks = MeasuredPeaks()
 
     /// The buffers of client connections: those used in the last 2 s have their full size.
     package var clients: Double {
@@ -97,6 +100,19 @@ package struct ServerMemory: Sendable {
 
     /// The memory breakdown for each state, starting with the steady state.
     package var stacks: [MemoryStack] {
+        let forecasts: [MemoryStack] = forecastStacks
+        guard peaks.excess > 0 || peaks.copied > 0 else { return forecasts }
+        let measured: MemoryStack = stack(.measured)
+        return forecasts.contains { $0.resident >= measured.resident } ? forecasts : forecasts + [measured]
+    }
+
+    /// The resident bytes in the largest state that a new size must allow for, apart from the measured peak's excess.
+    var largestToPlanFor: Double {
+        let withFork = max(Self.sum(steadyParts), peaks.resident) + max(peaks.copied, peaks.copiedInBurst)
+        return forecastStacks.map(\.resident).reduce(withFork, max)
+    }
+
+    private var forecastStacks: [MemoryStack] {
         let steady: [MemoryStack.Part] = Self.nonEmpty(steadyParts)
         return states.map { MemoryStack(state: $0, parts: steady + Self.nonEmpty(extraParts(in: $0))) }
     }
@@ -140,6 +156,9 @@ package struct ServerMemory: Sendable {
             Self.larger(
                 masterResyncPartsWithChild(streamPerSecond * resync.childSeconds), masterResyncParts(resyncBuffer))
         case .resync: replicaResyncParts(resyncBuffer)
+        case .measured:
+            [("measured resident memory", peaks.resident - Self.sum(steadyParts))].filter { $0.1 > 0 }
+                + Self.larger([("copy on write of the last fork", peaks.copied)], [("used_memory_peak", peaks.excess)])
         }
     }
 

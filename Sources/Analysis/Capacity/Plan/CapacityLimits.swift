@@ -120,7 +120,8 @@ extension CapacityModel {
         guard let keysOfFullCache else {
             // A server may have a maxmemory that the cluster's files lack.
             let evicts = directives.maxMemory == 0 && policy.hasPrefix("allkeys")
-            return limit(.maxMemory, "", isFatal: !evicts, use: \.memory.used)
+            let forecast = limit(.maxMemory, "", isFatal: !evicts, use: \.memory.used)
+            return fullest(forecast, orMeasured: evicts ? [] : uses.flatMap(pastUseLimits))
         }
         let bytesPerKey = directives.maxMemory / keysOfFullCache
         let eviction = limit(.maxMemory, "", isFatal: false) { server in

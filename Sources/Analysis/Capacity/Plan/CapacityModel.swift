@@ -20,7 +20,7 @@ package struct CapacityModel: Sendable {
     package private(set) var keysOfFullCache: Double?
     let profile: LoadProfile
     /// By shard: the measurements of its servers.
-    private let observations: [[Demand.ObservedServer]]
+    let observations: [[Demand.ObservedServer]]
     /// The workload with the speeds of saving and loading that its data and the servers' CPU allow.
     @Indirect package private(set) var speeds: Demand
     /// The time to free one key with its elements, ns.
@@ -49,7 +49,7 @@ package struct CapacityModel: Sendable {
         let site = ClusterSite(model, placesPods: placesPods)
         self.site = site
         profile = LoadProfile(demand, in: model)
-        observations = Self.observations(demand, in: model, slots: profile.shards.map(\.slots))
+        observations = Self.observations(demand, in: model, shards: profile.shards)
         let work = SnapshotWork(demand, directives: directives, version: model.engine.version)
         let speeds: Demand = work.applied(to: demand).throttled(to: site.coreShare)
         self.speeds = speeds
@@ -76,8 +76,10 @@ package struct CapacityModel: Sendable {
             placesPods: placesPods)
     }
 
-    private var evictableFraction: Double {
-        SizingDirectives.evictableFraction(under: directives.maxMemoryPolicy, expiring: demand.expiring)
+    private var evictableFraction: Double { evictableFraction(of: demand) }
+
+    private func evictableFraction(of amounts: Demand) -> Double {
+        SizingDirectives.evictableFraction(under: directives.maxMemoryPolicy, expiring: amounts.expiring)
     }
 
     private mutating func updateKeysOfFullCache() {
@@ -166,7 +168,7 @@ package struct CapacityModel: Sendable {
     /// second.
     private func use(_ server: ClusterSite.Server, _ kind: ServerKind, _ amounts: Demand) -> ServerUse {
         let keysWithoutEviction = amounts.wantedKeys * kind.shard.memory
-        let unevictableKeys = amounts.keys.value * kind.shard.memory * (1 - evictableFraction)
+        let unevictableKeys = amounts.keys.value * kind.shard.memory * (1 - evictableFraction(of: amounts))
         let keys = max(unevictableKeys, min(keysWithoutEviction, keysOfFullCache ?? .infinity))
         let writes = kind.shard.writes(of: amounts)
         let reads = reads(kind.shard.reads(of: amounts), server, replicas: kind.replicas)
@@ -180,6 +182,8 @@ package struct CapacityModel: Sendable {
             keys: keys, kind: kind, reads: reads, writes: writes, stream: stream,
             connections: amounts.connections.value, childSeconds: childSeconds, files: files)
         memory.raise(to: kind.observed, isCache: evictableFraction > 0)
+        // A history shows the peak of the writes itself.
+        if demand.history == nil { memory.allowForBursts(of: kind.observed, bytesPerWrite: bytes.stream) }
         let stacks = memory.stacks
         let largest = stacks.dropFirst().reduce(stacks[0]) { peak, next in next.resident > peak.resident ? next : peak }
         var network = ServerUse.Network()
@@ -245,6 +249,7 @@ package struct CapacityModel: Sendable {
             case .rewrite: model.conf.appendOnly
             case .snapshot: model.conf.appendOnly || !directives.savePoints.isEmpty
             case .resync: hasReplicas
+            case .measured: false
             }
         }
         return ServerMemory(

@@ -17,7 +17,7 @@ extension Demand.ObservedServer {
     }
 
     /// The bytes that the server saves if its keys take only `data` bytes.
-    fileprivate func savedMemory(withData data: Double) -> Double {
+    func savedMemory(withData data: Double) -> Double {
         dataMemory * (1 - Self.fraction(data, of: dataMemory))
     }
 
@@ -33,7 +33,17 @@ extension ServerMemory {
     mutating func raise(to servers: [Demand.ObservedServer], isCache: Bool) {
         guard !servers.isEmpty else { return }
         observed = ObservedMemory(servers)
+        peaks = MeasuredPeaks(servers, data: keyspace.total, fragmentation: fragmentation)
         if !isCache { observed.other += max(0, measuredUse(of: servers) - used) }
+    }
+
+    /// At worst, all writes that came in bursts meet one fork.
+    mutating func allowForBursts(of servers: [Demand.ObservedServer], bytesPerWrite: Double) {
+        guard let bytes = servers.map(\.burstBytes).max(), bytes > 0 else { return }
+        let writes = bytes / max(1, bytesPerWrite)
+        let atRandom = copyOnWrite.duplicated(keys: keys, writes: writes, fragmentation: fragmentation)
+        // A job that visits each key once copies more than random writes do.
+        peaks.copiedInBurst = min(heap * copyOnWrite.spread, max(atRandom, bytes * fragmentation))
     }
 
     fileprivate func measuredUse(of servers: [Demand.ObservedServer]) -> Double {
@@ -72,13 +82,14 @@ extension ServerUse {
 extension CapacityModel {
     /// By master: the observations of its shard. The largest shard gets those whose shard is unknown or is gone.
     static func observations(
-        _ demand: Demand, in model: SystemModel, slots: [Double]
+        _ demand: Demand, in model: SystemModel, shards: [LoadProfile.Shard]
     ) -> [[Demand.ObservedServer]] {
-        var byShard = [[Demand.ObservedServer]](repeating: [], count: slots.count)
-        guard !demand.observed.servers.isEmpty, let largest = slots.indices.max(by: { slots[$0] < slots[$1] }) else {
+        var byShard = [[Demand.ObservedServer]](repeating: [], count: shards.count)
+        func size(_ index: Int) -> (Double, Double) { (shards[index].memory, shards[index].slots) }
+        guard !demand.observed.servers.isEmpty, let largest = shards.indices.max(by: { size($0) < size($1) }) else {
             return byShard
         }
-        let ranks = slots.indices.map(model.initialState.part(ofMaster:))
+        let ranks = shards.indices.map(model.initialState.part(ofMaster:))
         for server in demand.observed.servers {
             byShard[server.shard.flatMap { ranks.firstIndex(of: $0) } ?? largest].append(server)
         }
@@ -137,6 +148,17 @@ extension CapacityModel {
                 consequence: "the server is about to be OOM-killed: it may use 95 % of \(owner)", kind: .hard,
                 unit: .bytes, use: server.residentMemory - saved, capacity: usable)
         }
+    }
+
+    /// Empty unless a store's `maxmemory` has been lowered below its measured peak.
+    func pastUseLimits(_ use: ServerUse) -> [LimitUse] {
+        guard use.memory.peaks.counted > maxMemory(of: use) else { return [] }
+        return [
+            LimitUse(
+                name: .maxMemory, subject: "maxmemory of \(use.server.name) (\(MemoryState.measured.rawValue))",
+                consequence: oomConsequence, kind: .hard, unit: .bytes, use: use.memory.peaks.counted,
+                capacity: maxMemory(of: use))
+        ]
     }
 
     /// A cache is meant to evict keys for other keys, and not for buffers.
@@ -205,7 +227,8 @@ extension Demand {
                 case .valueSizes: ["values", "server.bytesPerKey"]
                 case .requests: ["reads"]
                 case .replies: ["server.requestTime"]
-                case .shards: []
+                case .shards: ["hottestShard"]
+                case .peaks: []
                 }
             return !settings.contains { origin(of: $0) == .option }
         }

@@ -12,7 +12,7 @@ package struct Overload: Sendable, Equatable {
     package let mayFit: Bool
 
     /// The cluster fails, and is not merely in doubt.
-    package var isCertain: Bool { limit.isFatal && !isAssumed }
+    package var isCertain: Bool { limit.isFatal && !isAssumed && !mayFit }
 
     /// Nil if the workload fits, or if the model has none.
     package init?(_ model: SystemModel) {
@@ -42,10 +42,15 @@ extension CapacityModel {
         let violated: [LimitUse] = limits.filter(\.isViolated)
         func isEstimated(_ limit: LimitUse) -> Bool {
             [.thread, .workerCPU].contains(limit.name) || assumedLink(behind: limit.name) != nil
+                || (Self.limitsOfForks.contains(limit.name) && measuredSpread != nil)
         }
         guard violated.contains(where: isEstimated), mayHaveUndecidedLimits else { return violated }
         let best: CapacityModel = replacingDemand(by: favourableDemand)
-        let remaining: [LimitUse.Name] = best.limits(best.demand).filter(\.isViolated).map(\.name)
-        return violated.filter { !isEstimated($0) || remaining.contains($0.name) }
+        let remaining: [LimitUse] = best.limits(best.demand).filter(\.isViolated)
+        return violated.compactMap { limit in
+            guard isEstimated(limit) else { return limit }
+            guard let atBest = remaining.first(where: { $0.name == limit.name }) else { return nil }
+            return atBest.isFatal == limit.isFatal ? limit : atBest
+        }
     }
 }

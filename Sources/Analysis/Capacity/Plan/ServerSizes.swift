@@ -8,7 +8,7 @@ package struct ServerSizes: Sendable, Equatable {
     /// The peak memory use.
     package private(set) var memoryRequest: Double
     /// The peak of a server that has filled `maxMemory`, so that writes are refused before it is OOM-killed. It allows
-    /// for slower forks, during which more pages are copied.
+    /// for slower forks, during which more pages are copied, and for a fork during the measured peak.
     package private(set) var memoryLimit: Double
     package let maxMemory: Double
     /// `repl-backlog-size`, and the limit of a replica's output buffer; nil without replicas.
@@ -63,9 +63,11 @@ package struct ServerSizes: Sendable, Equatable {
         maxMemory =
             configured.evictsEnough(paddedUses) ? min(neededMaxMemory, model.directives.maxMemory) : neededMaxMemory
         memoryRequest = Self.rounded(paddedUses.largest(\.largest.resident))
-        let slowPeak = paddedUses.flatMap { $0.memory.slowed(by: slowdown).stacks }.map(\.resident).max() ?? 0
+        let slowPeak = paddedUses.largest { $0.memory.slowed(by: slowdown).largestToPlanFor }
+        let excess = paddedUses.largest(\.memory.peaks.excess) * (1 + amounts.headroom)
+        let untilFull = (maxMemory - used) * model.demand.server.fragmentation
         memoryLimit = max(
-            Self.smallestLimit, Self.rounded(slowPeak + (maxMemory - used) * model.demand.server.fragmentation))
+            Self.smallestLimit, Self.rounded(slowPeak + (excess > 0 ? max(excess, untilFull) : untilFull)))
         peak = uses.max { $0.largest.resident < $1.largest.resident }?.largest.state ?? .steady
         let files = paddedUses.largest(\.files.peak)
         let volumeGibibytes = (files / Self.gibibyte).rounded(.up)
@@ -96,7 +98,9 @@ package struct ServerSizes: Sendable, Equatable {
 
 extension ServerUse {
     /// Measured memory that is not keys does not grow with the workload, so it gets its margin here.
-    func usedMemory(withHeadroom headroom: Double) -> Double { memory.used + memory.observed.counted * headroom }
+    func usedMemory(withHeadroom headroom: Double) -> Double {
+        max(memory.used + memory.observed.counted * headroom, memory.peaks.counted)
+    }
 }
 
 extension [ServerUse] {

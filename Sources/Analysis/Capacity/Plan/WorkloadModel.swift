@@ -12,7 +12,7 @@ package struct WorkloadModel: Sendable {
     package init?(_ model: SystemModel) {
         guard let workload = model.workload, let capacity = CapacityModel(model, placesPods: false) else { return nil }
         self.workload = workload
-        self.capacity = capacity
+        self.capacity = capacity.withMeasuredSpread()
     }
 
     private var directives: SizingDirectives { workload.directives }

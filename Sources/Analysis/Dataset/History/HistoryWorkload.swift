@@ -55,10 +55,11 @@ struct HistoryWorkload {
         return !ValueOrigin(source).yieldsToHistory
     }
 
-    /// No measurement has a growth, so one in the file is typed unless the file calls its amount a guess.
+    /// A growth in the file is typed, unless it is measured or the file calls its amount a guess.
     private func isGrowthTyped(_ key: String, _ growth: Demand.Growth) -> Bool {
         let stated = base.statedAmount(behind: key)
         if [key, stated].contains(where: { base.historyUse?.typed.contains("\($0).growth") == true }) { return true }
+        if key == "keys", base.hasMeasuredGrowth { return false }
         guard growth != .none, base.historyUse?.growths.contains(key) != true else { return false }
         let source = base.source(of: stated) ?? ""
         return !Environment.Provenance.isGuess(source) || source == QuantityReader.missingSource
@@ -80,6 +81,8 @@ struct HistoryWorkload {
         source: String? = nil
     ) {
         var amount = base[keyPath: path]
+        // A history knows more than a few seconds do, even if it is too short to show a growth.
+        if key == "keys", base.hasMeasuredGrowth { amount.growth = .none }
         // An amount that the history has given must not grow twice.
         let current: Demand.Amount? = growth?.rescaled(to: 1).advanced(byDays: age * SeriesForecast.daysPerMonth)
         let factor: Double = current?.value ?? 1

@@ -2,6 +2,9 @@ import Capacity
 package import SystemModel
 
 extension Demand {
+    /// Neither a history nor the measured servers show the most memory that they have needed.
+    package var lacksMemoryPeaks: Bool { history == nil && observed.lacksPeaks }
+
     /// The parts of the workload that were not measured, and how to provide them; nil if there are none.
     package var missingMeasurements: String? {
         let gaps = openGaps
@@ -9,7 +12,8 @@ extension Demand {
         let measuring = "pass INFO all of each master twice, a few seconds apart, or use --from"
         let advice =
             switch gaps {
-            case [.shards]: "measure again when all of them answer"
+            case [.shards]: "pass INFO all of every master, or measure again when all of them answer"
+            case [.peaks]: "run rehearse import again, or pass INFO all of each server"
             case [.replies]:
                 "\(measuring) while it has a core to itself; or set demand.server.requestTime from a load test"
             default: measuring
@@ -26,7 +30,7 @@ extension Demand.Gap {
         case .valueSizes: "the history counts the keys, but no input shows their memory"
         case .requests: "neither the history nor the other input shows the requests per second"
         case .replies: "a main thread uses a whole core, which may be real load or the polling for I/O threads"
-        case .shards: clause
+        case .shards, .peaks: clause
         }
     }
 
@@ -36,7 +40,8 @@ extension Demand.Gap {
         case .valueSizes: "the replies count the keys, but don't show their memory"
         case .requests: "the replies don't show the requests per second"
         case .replies: "a server is very busy, and the CPU time that its main thread needs is unknown"
-        case .shards: "some masters did not answer"
+        case .shards: "some masters have no reply"
+        case .peaks: "the memory limit is lowered, and the measurement lacks used_memory_peak"
         }
     }
 }

@@ -16,6 +16,10 @@ struct DemandDraft {
         demand.unexplained = 0
         demand.hitRate = nil
         demand.provenance.removeAll { $0.path == "hitRate" }
+        if demand.origin(of: "accumulatingKeys") != .option {
+            demand.accumulateKeys(at: 0)
+            demand.provenance.removeAll { $0.path == "accumulatingKeys" }
+        }
         demand.observed = Demand.Observed()
         // A history takes precedence, so it is applied to the new measurement too.
         if base.isFromHistory { demand.provenance.removeAll { $0.path == "asOf" } }

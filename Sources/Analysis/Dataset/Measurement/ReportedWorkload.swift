@@ -21,7 +21,10 @@ extension WorkloadMeasurement {
         isBrief = true
         replicasPerShard = (0..<model.shape.masters).map { model.shape.replicas(of: $0).count }.max() ?? 1
         let failures = saved.replies.filter { $0.report.error != nil }
-        missesShards = masters < saved.shardCount && !failures.isEmpty
+        // Any shard without a reply may be the fullest. A replica stands in for its master.
+        let seen = max(masters, Set(samples.filter(\.showsData).compactMap(\.firstSlot)).count)
+        missesShards =
+            (masters < saved.shardCount && !failures.isEmpty) || (1..<max(1, saved.shardCount)).contains(seen)
         fullServers = failures.filter { $0.report.error?.contains(Self.tooManyClients) == true }
             .map { $0.name ?? "" }
     }

@@ -1,3 +1,4 @@
+import ModelFile
 import RedisCluster
 import SystemModel
 
@@ -53,6 +54,7 @@ struct ServerObservation {
         self.sample = sample
         readMemory(data: data, fragmentation: fragmentation)
         readMaxMemory(directives)
+        readPeaks(directives)
         readClients(directives)
         readThread()
         observed.delaysFsyncs = sample.increase("aof_delayed_fsync") ?? 0 > 0
@@ -62,11 +64,12 @@ struct ServerObservation {
     mutating func include(_ other: ServerObservation) {
         let amounts: [WritableKeyPath<Demand.ObservedServer, Double>] = [
             \.dataMemory, \.usedMemory, \.clientMemory, \.linkMemory, \.scriptMemory, \.otherMemory, \.bufferMemory,
-            \.residentMemory, \.excessMemory, \.connections,
+            \.residentMemory, \.excessMemory, \.connections, \.peakMemory, \.peakUsedMemory,
         ]
         for amount in amounts {
             observed[keyPath: amount] = max(observed[keyPath: amount], other.observed[keyPath: amount])
         }
+        observed.readForks(other.info)
         if observed.maxMemory == 0 { observed.maxMemory = other.observed.maxMemory }
         if observed.maxClients == 0 { observed.maxClients = other.observed.maxClients }
         for flag in [\Demand.ObservedServer.refusesWrites, \.refusesClients, \.evicts] {
@@ -79,8 +82,10 @@ struct ServerObservation {
         let amounts = [
             observed.usedMemory, observed.clientMemory, observed.linkMemory, observed.scriptMemory,
             observed.otherMemory, observed.bufferMemory, observed.excessMemory, observed.cores,
+            observed.peakUsedMemory,
         ]
-        return amounts.contains { $0 > 0 } || observed.refusesClients || observed.delaysFsyncs
+        let hasHighPeak = observed.neededMemory > 1.25 * observed.residentMemory + Self.notableExcess
+        return amounts.contains { $0 > 0 } || hasHighPeak || observed.refusesClients || observed.delaysFsyncs
             || observed.residentMemory > 0.9 * (observed.hostMemory > 0 ? observed.hostMemory : .infinity)
     }
 
@@ -100,6 +105,32 @@ struct ServerObservation {
         guard parts.used > 0 else { return }
         let excess = observed.residentMemory - MemoryParts.program - parts.counted * fragmentation - parts.buffers
         if excess >= max(Self.notableExcess, observed.residentMemory / 50) { observed.excessMemory = excess }
+    }
+
+    private mutating func readPeaks(_ directives: SizingDirectives) {
+        observed.peakMemory = info.amount("used_memory_peak") ?? 0
+        observed.readForks(info)
+        // Only buffers that don't count against maxmemory can have exceeded it.
+        let limit = info.amount("maxmemory") ?? directives.maxMemory
+        let allowed = min(observed.peakMemory, limit > 0 ? limit : .infinity)
+        if sample.isMaster, allowed > 1.1 * MemoryParts(info).used + Self.notableExcess {
+            observed.peakUsedMemory = allowed
+        }
+    }
+
+    /// Finds the bytes that a master has received beyond its data and twice its measured rate. They show that its
+    /// writes come in bursts, even if no fork has met one yet.
+    ///
+    /// - Parameter bytesToFill: the bytes of the commands that write all of its keys once.
+    mutating func readBursts(bytesToFill: Double) {
+        guard sample.isMaster, let uptime = info.amount("uptime_in_seconds") else { return }
+        // The first counter includes reads, and the second one the writes of earlier masters.
+        let surpluses = ["total_net_input_bytes", "master_repl_offset"].compactMap { counter -> Double? in
+            guard let total = info.amount(counter), total > 0, let rate = sample.rate(counter) else { return nil }
+            return total - 2 * rate * uptime - max(bytesToFill, observed.dataMemory)
+        }
+        guard let surplus = surpluses.min(), surplus >= max(Self.notableExcess, observed.dataMemory / 4) else { return }
+        observed.burstBytes = surplus
     }
 
     private mutating func readMaxMemory(_ directives: SizingDirectives) {

@@ -176,6 +176,14 @@ package struct ServerSample: Sendable {
         return max(0, growth + (rate("evicted_keys") ?? 0) + (rate("expired_keys") ?? 0))
     }
 
+    /// The change in the number of keys without a TTL between the replies; nil if it is unknown.
+    var addedLastingKeys: Double? {
+        guard seconds > 0, !isSinceStart, countsExpiringKeys, listsAllKeys || !before.databases.isEmpty else {
+            return nil
+        }
+        return keyCount - expiringCount - before.databases.reduce(0) { $0 + $1.keys - $1.expires }
+    }
+
     /// Client bytes per second in and out, excluding replication (networking.c). Before 7.0 replication has no separate
     /// counter, so the offset is used.
     var traffic: (received: Double, sent: Double)? {

@@ -68,6 +68,21 @@ extension WorkloadMeasurement {
         draft.setMeasured("lifetime", text: "\(Int(lifetime))s", source: Self.lifetimeSource) { $0.lifetime = lifetime }
     }
 
+    /// Keys without a TTL stay until somebody deletes them, so their number is likely to keep rising.
+    func readAccumulation(_ draft: inout DemandDraft) {
+        let added: [Double] = shards.map { $0.addedLastingKeys ?? 0 }
+        let writes: Double = shards.reduce(0) { $0 + ShardTraffic($1).writes * $1.seconds }
+        // If writes create and delete keys at random, as locks do, the count wanders by the root of their number.
+        guard added.reduce(0, +) >= max(Self.fewestAddedKeys, 3 * writes.squareRoot()) else { return }
+        let policy: String = directives.maxMemory > 0 ? directives.maxMemoryPolicy : ""
+        if policy.hasPrefix("allkeys"), shards.contains(where: { ($0.rate("evicted_keys") ?? 0) > 0 }) { return }
+        let rate: Double = clusterTotal(zip(added, shards).map { $0 / max(0.5, $1.seconds) })
+        guard rate > 0 else { return }
+        draft.setMeasured("accumulatingKeys", text: QuantityUnit.plain.text(rate)) { $0.accumulateKeys(at: rate) }
+    }
+
+    private static let fewestAddedKeys: Double = 20
+
     func readValues(_ draft: inout DemandDraft) {
         let sample = shards.flatMap(\.keys)
         guard let nameSizes = values.sizes(sample.map(\.nameLength)) else { return estimateValues(&draft) }

@@ -57,7 +57,7 @@ extension WorkloadMeasurement {
 
     // MARK: Single servers
 
-    /// Records the servers that show something notable, and those with the most resident memory and clients.
+    /// Records the servers that show something notable, and those with the most memory, bursts and clients.
     func readObservations(_ draft: inout DemandDraft) {
         let demand = draft.demand
         // If the user's description of unknown keys explains less memory than was measured, the rest is no less real.
@@ -67,13 +67,22 @@ extension WorkloadMeasurement {
             return ServerObservation(
                 server, data: data, fragmentation: demand.server.fragmentation, directives: directives)
         }
+        // At worst, each element has a command of its own, with some 64 bytes of protocol.
+        let bytesToFillKey = demand.values.reduce(0) { sum, value in
+            let field = value.kind == .hash ? value.fieldSize.mean : 0
+            return sum + value.share * value.elements * (demand.keySize.mean + field + value.size.mean + 64)
+        }
         let observations = servers.map { server in
             var worst = observation(of: server)
+            worst.readBursts(bytesToFill: server.keyCount * bytesToFillKey)
             if let earlier = server.atStart { worst.include(observation(of: earlier)) }
             return worst
         }
         var indices = Set(observations.indices.filter { observations[$0].isNotable })
-        for amount in [\Demand.ObservedServer.residentMemory, \.connections] {
+        let extremes: [KeyPath<Demand.ObservedServer, Double>] = [
+            \.residentMemory, \.neededMemory, \.copiedMemory, \.burstBytes, \.connections,
+        ]
+        for amount in extremes {
             let amounts = observations.map { $0.observed[keyPath: amount] }
             if let most = amounts.max(), most > 0, let index = amounts.firstIndex(of: most) { indices.insert(index) }
         }
@@ -93,7 +102,11 @@ extension WorkloadMeasurement {
         var observed = observed
         let server = servers[index]
         if !demand.shards.isEmpty {
-            let ofReplica = shards.firstIndex { $0.firstSlot != nil && $0.firstSlot == server.firstSlot }
+            let ofReplica = shards.firstIndex { master in
+                let history: String? = master.after["master_replid"]
+                return (master.firstSlot != nil && master.firstSlot == server.firstSlot)
+                    || (history != nil && history == server.after["master_replid"])
+            }
             observed.shard = shardIndices.firstIndex(of: index) ?? ofReplica
         }
         guard observed.cores > 0 else { return observed }

@@ -25,7 +25,7 @@ package struct WorkloadMeasurement {
     var isBrief: Bool = false
     /// The most replicas of any shard, for masters that don't report theirs.
     var replicasPerShard: Int = 1
-    /// Some masters were asked, and did not answer.
+    /// Some masters did not answer, or were not asked.
     package var missesShards: Bool = false
     /// The servers that refused the connection with `tooManyClients`.
     package var fullServers: [String] = []
@@ -90,13 +90,14 @@ package struct WorkloadMeasurement {
         return own.map { $0.withWrites(of: busiest) }
     }
 
-    /// The workload with every value that the servers reported, unless the user has set it. Growth, expectations and
-    /// hardware are unchanged.
+    /// The workload with every value that the servers reported, unless the user has set it. A stated growth,
+    /// expectations and hardware are unchanged.
     package func replacing(_ base: Demand) -> Demand {
         var draft = DemandDraft(base, source: source)
         readKeys(&draft)
         readLifetimes(&draft)
         readTraffic(&draft)
+        readAccumulation(&draft)
         readShards(&draft)
         HitRateMeasurement(servers, shardCount: shardCount)?.add(to: &draft)
         ThreadMeasurement(servers, usesTLS: directives.tlsPort > 0).add(to: &draft)

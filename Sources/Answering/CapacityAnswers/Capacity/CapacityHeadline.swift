@@ -21,6 +21,7 @@ struct CapacityHeadline {
     var outgrownEvent: String?
     var endlessResync: EndlessResync?
     private let doubts: DoubtText
+    private let unknownGrowth: UnknownGrowth?
     /// The undecided limits that the order leaves out, which may lie beyond the requested time.
     private let unordered: DoubtText?
 
@@ -30,6 +31,18 @@ struct CapacityHeadline {
         self.replaced = replaced
         self.unordered = unordered
         doubts = DoubtText(plan, months: months)
+        unknownGrowth = UnknownGrowth(plan, months: months)
+    }
+
+    /// The values for `--set` that an unknown verdict lacks.
+    var decidingSettings: [String] {
+        guard outcome == .unknown, defect == nil else { return [] }
+        return (unknownGrowth?.settings ?? []) + [doubts.spreadSetting].compactMap(\.self)
+    }
+
+    /// Only the growth is missing, so the verdict for today is known.
+    private var fitsToday: Bool {
+        unknownGrowth != nil && defect == nil && reachedLimits.isEmpty && plan.isEnough == true
     }
 
     var undecidedLimits: Set<LimitUse.Name> { doubts.undecided.names.union(unordered?.undecided.names ?? []) }
@@ -70,7 +83,8 @@ struct CapacityHeadline {
             return
                 "no workload is stated (add \(LargestWorkloadText.example.joined(separator: " ")), with your amounts)"
         }
-        return demand.missingMeasurements ?? (months > 0 ? history?.missingGrowth(within: months) : nil)
+        return demand.missingMeasurements ?? unknownGrowth.map { "\($0.reason) (\($0.advice))" }
+            ?? (months > 0 ? history?.missingGrowth(within: months) : nil)
     }
 
     var text: String {
@@ -197,7 +211,7 @@ struct CapacityHeadline {
         }
         let date = demand.asOf.map { " (\($0.adding(months: monthsLeft).monthAndYear))" } ?? ""
         let separator = growsAlike ? ", " : ", or "
-        return "\(limit.reached) in \(Phrase.months(monthsLeft))\(date)\(separator)\(atWorkload)"
+        return "\(limit.reached) in \(Self.time(monthsLeft))\(date)\(separator)\(atWorkload)"
     }
 
     private var missingInputText: String {
@@ -219,7 +233,6 @@ struct CapacityHeadline {
             $0.path == "keys" && $0.isGuess && $0.source != QuantityReader.missingSource
         }
         let defaultValueSizes = demand.provenance.first { $0.path == "values" && $0.source == "default" }
-        let statesGrowth = [demand.keys, demand.reads, demand.writes].contains { $0.growth != .none }
         var assumed: [String] = []
         if isKeyCountEstimated { assumed.append("\(Phrase.amount(demand.keys.value)) keys") }
         if let defaultValueSizes { assumed.append(defaultValueSizes.value) }
@@ -232,7 +245,12 @@ struct CapacityHeadline {
         }
         if let clause = demand.unexplainedClause { assumed.append(clause) }
         if history != nil, demand.source(of: "reads") == nil { assumed.append("no reads, which the history lacks") }
-        if months > 0, !statesGrowth, history == nil {
+        if demand.hasMeasuredGrowth {
+            assumed.append(
+                "keys keep accumulating at the measured \(Phrase.amount(demand.accumulatingKeys)) a second "
+                    + "(or state your growth, as in --set growth=5%/month)")
+        }
+        if outcome == .doesNotFit, unknownGrowth != nil, !demand.grows {
             assumed.append("no growth (set it with --set demand.growth=5%/month)")
         }
         return assumed
@@ -271,6 +289,9 @@ struct CapacityHeadline {
             let risk: String? = earlyLimit ?? next.map { event($0, from: start) } ?? outgrown
             sentence = "\(name) FITS\(months > 0 ? span : " today")\(risk.map { ", but \($0)" } ?? "")."
             reasons = [next.map(consequence)]
+        case (.unknown, nil) where fitsToday:
+            sentence = "\(name) FITS today, but it is UNKNOWN whether it fits\(span)."
+            reasons = [reasonForUnknown.map { "\($0.capitalizedFirst)." }]
         default:
             let risk: String? = first.map { event($0, from: start) } ?? earlyLimit
             sentence = "\(name): UNKNOWN whether it fits\(span)\(risk.map { "; \($0)" } ?? "")."
@@ -279,6 +300,7 @@ struct CapacityHeadline {
             ]
             reasons += causes.map { $0.map { "\($0.capitalizedFirst)." } }
         }
+        reasons.append(plan.measuredPeakText)
         let assumed: String? = assumptions.isEmpty ? nil : assumptions.joined(separator: "; ").capitalizedFirst + "."
         var others: [String] = caveats.filter { " \($0)" != assumptionsText }
         if first != nil, outcome != .doesNotFit, let earlyLimit { others.append(Phrase.sentence(earlyLimit)) }
@@ -294,7 +316,14 @@ struct CapacityHeadline {
         guard !forecast.isExceeded, let left = forecast.months else { return limit.shortage(of: limit.place) }
         let date: String? = left < 2 ? nil : start?.adding(months: left).monthAndYear
         let place: String = limit.name == .resyncBuffer ? "replica buffer" : limit.place
-        return "the \(place) is \(limit.unit == .bytes ? "full" : "reached") in \(date ?? Phrase.months(left))"
+        return "the \(place) is \(limit.unit == .bytes ? "full" : "reached") in \(date ?? Self.time(left))"
+    }
+
+    /// Keys that accumulate can fill a server within minutes.
+    private static func time(_ months: Double) -> String {
+        guard months < 0.1 else { return Phrase.months(months) }
+        let hours: Double = months * SeriesForecast.daysPerMonth * 24
+        return hours < 2 ? Phrase.workingTime(hours * 3600e9) : "\(Int(hours)) hours"
     }
 
     private func consequence(of forecast: LimitForecast) -> String {

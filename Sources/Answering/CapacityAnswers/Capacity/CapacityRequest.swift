@@ -70,6 +70,11 @@ package struct CapacityRequest {
         if case .nothingNeeded = purchase, headline.outgrownEvent != nil || !resyncs.isEmpty {
             purchase = .nothingNeeded(smaller: nil)
         }
+        if case .nothingNeeded(_?) = purchase, model.demand.lacksMemoryPeaks {
+            purchase = .nothingNeeded(smaller: nil)
+            input.host.report(
+                "warning: smaller sizes may do, but the measurement lacks used_memory_peak: run rehearse import again")
+        }
         let sizing = purchase?.table(for: basis.plan, months: months)
         if purchase == nil, !model.lacksWorkload { input.host.report("warning: no sizes: the workload is empty") }
         let report = CapacityReport(
@@ -118,6 +123,8 @@ package struct CapacityRequest {
             words = ["--set", "shards=\(shards)"]
         } else if result.order?.outcome == .needed, try input.draft()?.changesObjects != true {
             words = ["--patch", "fix"]
+        } else if !headline.decidingSettings.isEmpty {
+            words = (isGate ? ["--fail-on", "full"] : []) + headline.decidingSettings.flatMap { ["--set", $0] }
         } else if result.order?.outcome == .later, months == 0, result.cache == nil {
             words = ["--in", "12months"]
         } else if let smaller = result.order?.smaller?.set {
@@ -258,11 +265,13 @@ package struct CapacityRequest {
         readerInput.observed = measured?.directives ?? []
         let draft = try AlternativeReader.draft(for: readerInput)
         let loaded = try AlternativeReader.read(readerInput, with: draft)
-        guard let measured else {
-            return (loaded.workload == nil ? loaded.replacingDemand(by: Demand()) : loaded).withDataset
+        var sized: LoadedModel = loaded.workload == nil ? loaded.replacingDemand(by: Demand()) : loaded
+        if let measured {
+            let live = loaded.replacingDemand(by: measured.demand)
+            sized = draft.map { live.measured(on: $0.today.model, movesSlots: $0.movesSlots) } ?? live
         }
-        let live = loaded.replacingDemand(by: measured.demand)
-        return (draft.map { live.measured(on: $0.today.model, movesSlots: $0.movesSlots) } ?? live).withDataset
+        let derived: LoadedModel = sized.withDataset
+        return draft.map { derived.notingUnknownPeaks(measuredOn: $0.today.model) } ?? derived
     }
 
     private func reportWarnings(of loaded: LoadedModel) {

@@ -1,3 +1,4 @@
+import ClusterAnswers
 import Design
 import PatchFolders
 import Requests
@@ -37,6 +38,14 @@ package struct GoalOutput {
         result.outcome = .met
         result.proofSeed = proof.seed
         result.gate = OverviewResult.Gate(passed: true, conditions: proof.conditions)
+    }
+
+    /// The design meets the goal's conditions, but it is unknown whether it holds its workload.
+    mutating func leaveUndecided(_ proof: GoalGate.Judgement, of cluster: String, found: String) {
+        result.outcome = .undecided
+        let condition = OverviewResult.Condition(
+            id: "full", cluster: cluster, verdict: .undecided, found: found, allowed: "nothing is full")
+        result.gate = OverviewResult.Gate(proof.conditions + [condition])
     }
 
     mutating func refuse(because obstacle: Rejection) {

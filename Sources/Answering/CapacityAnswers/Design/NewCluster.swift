@@ -11,6 +11,7 @@ import Requests
 import Results
 import Runbook
 import Scenarios
+import Settings
 import Sizing
 import Survival
 import SystemModel
@@ -98,11 +99,8 @@ struct NewCluster {
         guard let doubt else { return }
         answer.result.answer += " \(doubt)"
         guard demand.isMeasured else { return }
-        answer.result.outcome = .undecided
-        let condition = OverviewResult.Condition(
-            id: "full", cluster: model.model.name, verdict: .undecided,
-            found: "the number of shards depends on an assumption", allowed: "nothing is full")
-        answer.result.gate = OverviewResult.Gate(best.judgement.conditions + [condition])
+        answer.leaveUndecided(
+            best.judgement, of: model.model.name, found: "the number of shards depends on an assumption")
     }
 
     func answer() throws -> GoalOutput {
@@ -122,6 +120,11 @@ struct NewCluster {
         if let best = evaluator.proofs.first {
             describe(best, safer: evaluator.proofs.dropFirst().first, in: &answer)
             try addDoubts(about: best, in: space, to: &answer)
+            if request.months ?? 0 > 0, !settings.inputs.demand.unknownGrowths.isEmpty {
+                answer.result.answer += " Whether it lasts is unknown: state the growth, as in --set growth=5%/month."
+                answer.leaveUndecided(
+                    best.judgement, of: best.written.loaded.model.name, found: "the growth is unknown")
+            }
             if answer.isInterrupted { answer.result.notes.append("Interrupted during the search for a safer design.") }
         } else if answer.isInterrupted {
             describe(unproven: evaluator.screened, in: &answer)
@@ -225,7 +228,7 @@ struct NewCluster {
             "\(count(demand.reads.value)) reads/s",
         ]
         var time = request.later.map { " after \($0)" } ?? ""
-        if request.later != nil, !demand.grows { time = " (no growth is set: add --set demand.growth=5%/month)" }
+        if !demand.grows { time = "" }
         if demand.peak.factor > 1 { time = " at the peak\(time)" }
         let meanValueBytes: Double = demand.values.reduce(0) { sum, kind in
             sum + kind.share * kind.elements * kind.size.mean
@@ -245,7 +248,6 @@ struct NewCluster {
             ),
             (settings.splitsTraffic, "20 % of the requests write: set reads and writes."),
             (demand.requests == 0, "There are no requests: set traffic."),
-            (request.later != nil && !demand.grows, "Nothing grows: set growth."),
             (demand.requests > 0 && demand.peak.factor == 1, "Traffic is never higher: set peak."),
         ]
         let routine: [(applies: Bool, text: String)] = [

@@ -35,6 +35,12 @@ package struct DoubtText {
         if undecided.isThroughputUndecided, let throughput = undecided.throughput {
             parts.append(([ends(of: throughput)] + nextSteps(for: throughput)).joined(separator: ". "))
         }
+        if let (use, spread) = undecided.forks {
+            let copied: Double = demand.observed.servers.map(\.copiedMemory).max() ?? 0
+            parts.append(
+                "if writes go to random keys, \(use.shortage(of: use.place)), but the last forks copied at most "
+                    + "\(use.unit.inResults.text(copied)). \(text(of: .writeSpread(spread)))")
+        }
         if pendingPods > 0 {
             parts.append(
                 "no worker takes \(Phrase.count(pendingPods, "pod")) that the workload needs. Run rehearse check "
@@ -71,6 +77,13 @@ package struct DoubtText {
             model.assumedLink(behind: forecast.limit.name).map { "The link is assumed. \(text(of: $0))" }
         }
         return (undecided.throughput.map(nextSteps) ?? []) + links.prefix(1)
+    }
+
+    /// The setting that decides the limits of memory; nil if they are decided.
+    package var spreadSetting: String? { undecided.forks.map { "demand.writeSpread=\(Self.percent($0.spread))" } }
+
+    private static func percent(_ fraction: Double) -> String {
+        "\(Digits.shortest((fraction * 1000).rounded(.up) / 10, 1))%"
     }
 
     // MARK: Throughput
@@ -124,6 +137,8 @@ package struct DoubtText {
         case .fsyncSpread:
             "The spread of the fsyncs is assumed: measure it with capacity --from HOST:PORT, or set "
                 + "demand.server.fsyncSpread (p99 / median)"
+        case .writeSpread(let spread):
+            "If those forks ran under your heaviest writes, add --set demand.writeSpread=\(Self.percent(spread))"
         case .workerLink: "State its speed, as in --set demand.hardware.workerBandwidth=10Gbit/s"
         case .storageLink: "State its speed, as in --set demand.hardware.storageBandwidth=10Gbit/s"
         }

@@ -21,7 +21,9 @@ package struct LimitDoubt {
         names = text.undecided.names
         self.reason = reason
         self.first = first
-        let mayOverload: Bool = undecided.ofFormulas.contains { $0.factorInterval?.low ?? $0.factor < 1 }
+        let mayOverload: Bool = undecided.ofFormulas.contains {
+            $0.limit.kind == .hard && $0.factorInterval?.low ?? $0.factor < 1
+        }
         affectsGate =
             mayOverload || !text.undecided.links.isEmpty || model.demand.expectations.isStated
             || model.demand.refutesFsyncTime
@@ -31,9 +33,9 @@ package struct LimitDoubt {
 extension LoadedModel {
     /// Nil if all of these limits are decided.
     func doubt(about limits: [LimitForecast]) -> LimitDoubt? {
-        guard let workload = model.workload, workload.demand.isMeasured || workload.directives.ioThreads > 1 else {
-            return nil
-        }
+        guard let workload = model.workload else { return nil }
+        let hasForks: Bool = workload.demand.observed.servers.contains { $0.copiedMemory > 0 }
+        guard workload.demand.isMeasured || workload.directives.ioThreads > 1 || hasForks else { return nil }
         return CapacityModel(model).flatMap { LimitDoubt($0, limits: limits) }
     }
 }

@@ -25,8 +25,12 @@ extension LimitUse {
 extension Overload {
     var verdict: String { "the workload \(mayFit ? "may" : "does") not fit: \(clause)" }
 
+    private var assumption: String {
+        CapacityModel.limitsOfForks.contains(limit.name) ? "if writes go to random keys" : "at the estimated costs"
+    }
+
     package var clause: String {
-        if mayFit { return "at the estimated costs, \(limit.shortage)" }
+        if mayFit { return "\(assumption), \(limit.shortage)" }
         let condition: String = needsNoData ? "after enough writes, " : "once maxmemory is full, "
         let prefix: String = isAssumed ? condition : ""
         return "\(prefix)\(limit.shortage), and then \(limit.consequence)"

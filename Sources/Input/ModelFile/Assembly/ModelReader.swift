@@ -58,6 +58,7 @@ package enum ModelReader {
         loaded.warnings = overrideWarnings.all(of: userOverrides) + loaded.warnings
         loaded.warnings += recordings.compactMap { $0.warning(for: loaded.model) }
         loaded.today = input.today
+        demand?.observed.addForks(ofEarlierImport: directory.reports)
         loaded.demand = demand?.advanced(to: input.today)
         let replies = WorkloadReplies(directory, model: loaded.model, isResized: file.isResized)
         loaded.warnings += replies.warnings

@@ -187,11 +187,6 @@ extension ServerReport {
             let why = "each such call causes a failover, but only calls between two replies count as a limit"
             doubts.append(("\(command) has taken longer than the node timeout", why))
         }
-        let copied = ["rdb_last_cow_size", "aof_last_cow_size"].compactMap(reply.number).max() ?? 0
-        if copied > max(0x1p28, (reply.number("used_memory_rss") ?? 0) / 2), copied < 1e18 {
-            let why = "the memory of a fork is forecast from the current writes, which may be fewer"
-            doubts.append(("the last fork copied \(Phrase.bytes(copied))", why))
-        }
         let prefixes = ["used_", "db", "connected_", "total_", "instantaneous_", "cmdstat_", "tool_", "redis_", "role"]
         let isUseful = info.keys.contains { name in prefixes.contains(where: name.hasPrefix) }
         if doubts.isEmpty, error == nil, !isUseful, info["errorstat_OOM"] == nil {

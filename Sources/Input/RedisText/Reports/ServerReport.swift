@@ -61,7 +61,7 @@ package struct ServerReport: Sendable {
         "maxclients", "cluster_connections", "rejected_connections", "errorstat_OOM", "total_system_memory",
         "keyspace_hits", "keyspace_misses", "io_threads_active", "mem_replica_full_sync_buffer", "rdb_last_cow_size",
         "aof_last_cow_size", "aof_delayed_fsync", "total_connections_received", "total_writes_processed",
-        "pubsub_clients", "instantaneous_output_kbps", "aof_current_size",
+        "pubsub_clients", "instantaneous_output_kbps", "aof_current_size", "used_memory_peak", "current_cow_peak",
     ]
 
     private static let commandFieldPrefixes = [

@@ -10,9 +10,9 @@ extension DemandReader {
         return overrides.filter { !isGrowth($0) } + overrides.filter(isGrowth)
     }
 
-    /// Applies the same growth to every setting that can grow.
-    private static func grow(_ root: YAMLNode, by growth: YAMLNode) -> YAMLNode {
-        growingAmounts.reduce(root) { root, name in
+    /// Applies the same growth to these settings, which may be plain values.
+    private static func grow(_ names: [String], in root: YAMLNode, by growth: YAMLNode) -> YAMLNode {
+        names.reduce(root) { root, name in
             guard let amount = root[alike: "spec"]?[alike: name] else { return root }
             let value = amount["value"] ?? amount
             let location = growth.location
@@ -39,7 +39,12 @@ extension DemandReader {
         var path = text[..<equals].trimmed.dropFirst(prefix.count).split(separator: ".").map(String.init)
         let value = YAMLNode(
             content: .scalar(text[text.index(after: equals)...].trimmed, .plain), location: .option(text))
-        if path == ["growth"] { return grow(root, by: value) }
+        if path == ["growth"] { return grow(growingAmounts, in: root, by: value) }
+        if path.count == 2, path[1] == "growth", growingAmounts.contains(path[0]),
+            root[alike: "spec"]?[alike: path[0]]?.text != nil
+        {
+            return grow([path[0]], in: root, by: value)
+        }
         if path == ["valueSize"] {
             let size = YAMLNode.Entry(key: "size", keyLocation: value.location, value: value)
             let strings = YAMLNode(content: .mapping([size]), location: value.location)

@@ -139,6 +139,7 @@ package enum DemandReader {
             "hottestShard", factorOfAtLeastOne, "a factor of 1 or more, such as 1.3", standard: 1, origin: "default")
         demand.hottestLoad = reader.optional("hottestLoad", factorOfAtLeastOne, Self.expectedLoadFactor)
         demand.hotKey = reader.optional("hotKey", UnitText.share, "a percentage of the requests, such as 30%") ?? 0
+        demand.writeSpread = reader.optional("writeSpread", UnitText.share, "a percentage such as 5%") ?? 1
         demand.peak.factor = reader.optional("peak", multiple, "a multiple of the normal load, such as 4x,") ?? 1
         demand.peak.seconds = reader.optional("peakFor", seconds, "a duration such as 4h") ?? 0
         if spec.take("sharedConnections") != nil {
@@ -147,8 +148,10 @@ package enum DemandReader {
         demand.reconnects = reader.optional("reconnects", UnitText.share, "a percentage of the requests") ?? 0
         demand.replicaReads = reader.optional("replicaReads", UnitText.share, "a percentage such as 20%") ?? 0
         demand.unexplained = reader.optional("unexplained", UnitText.share, "a percentage such as 20%") ?? 0
+        let accumulating = reader.optional("accumulatingKeys", UnitText.rate, "a number of keys, such as 500/s,")
         demand.provenance += reader.provenance.filter { $0.path != "newKeys" || demand.newKeys.value > 0 }
         demand.completeFromLifetime()
+        demand.accumulateKeys(at: accumulating ?? 0)
         demand.shards = ShardListReader.read(spec, log)
         // A skew from --set replaces the file's list of shards.
         if ["hottestShard", "hottestLoad"].contains(where: { demand.origin(of: $0) == .option }) { demand.shards = [] }

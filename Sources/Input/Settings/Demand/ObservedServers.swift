@@ -11,14 +11,15 @@ extension Demand.Observed {
             ("dataMemory", \.dataMemory), ("usedMemory", \.usedMemory), ("clientMemory", \.clientMemory),
             ("linkMemory", \.linkMemory), ("scriptMemory", \.scriptMemory), ("otherMemory", \.otherMemory),
             ("bufferMemory", \.bufferMemory), ("residentMemory", \.residentMemory), ("excessMemory", \.excessMemory),
-            ("hostMemory", \.hostMemory), ("maxmemory", \.maxMemory),
+            ("peakMemory", \.peakMemory), ("peakUsedMemory", \.peakUsedMemory), ("copiedMemory", \.copiedMemory),
+            ("burstBytes", \.burstBytes), ("hostMemory", \.hostMemory), ("maxmemory", \.maxMemory),
         ]
     }
 
     private static var numbers: [(key: String, path: WritableKeyPath<Server, Double>)] {
         [
             ("maxclients", \.maxClients), ("connections", \.connections), ("requests", \.requests),
-            ("cores", \.cores), ("otherCores", \.otherCores),
+            ("cores", \.cores), ("otherCores", \.otherCores), ("forkSeconds", \.forkSeconds),
         ]
     }
 

@@ -171,10 +171,13 @@ struct CapacityPage {
 
     /// The names under which the result lists the memory of a server in each activity.
     private static let states = ["steady", "table doubling", "AOF rewrite", "snapshot", "full resync"]
+    private static let measuredState = "measured peak"
 
     private var memory: Report.Section {
+        let hasMeasuredPeak = servers.contains { $0.memory.states.contains { $0.state == Self.measuredState } }
+        let states: [String] = Self.states + (hasMeasuredPeak ? [Self.measuredState] : [])
         let rows = servers.map { server in
-            let resident = CapacityPage.states.map { state in
+            let resident = states.map { state in
                 bytes(server.memory.states.first { $0.state == state }?.resident)
             }
             let role = "\(server.role.rawValue) on \(server.worker ?? "nowhere")"
@@ -183,7 +186,7 @@ struct CapacityPage {
         return Report.Section(
             "Resident memory per server",
             [CapacityFigures(result: result).memory].compact + [
-                .table(["server", "role", "keys"] + CapacityPage.states, rows, left: [0, 1])
+                .table(["server", "role", "keys"] + states, rows, left: [0, 1])
             ])
     }
 

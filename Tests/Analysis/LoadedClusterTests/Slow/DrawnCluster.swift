@@ -31,6 +31,8 @@ struct DrawnCluster: CustomStringConvertible {
     var slotEnds = (5460, 10_922)
     var settings: [String] = []
     var months = 0.0
+    /// The `spec` of demand.yaml.
+    var demand: String?
 
     /// `ORDER_SEEDS=30` draws more clusters.
     static func seeds(_ usual: UInt64) -> ClosedRange<UInt64> {
@@ -61,6 +63,10 @@ struct DrawnCluster: CustomStringConvertible {
         let folder = try ScratchModel()
         let files = isOnHosts ? hostFiles : ["cluster.yaml": manifests]
         for (name, text) in files { try folder.write(text, to: name) }
+        if let demand {
+            let header = "apiVersion: rehearse/v1\nkind: Demand\nmetadata: {name: drawn}\n"
+            try folder.write("\(header)spec: \(demand)\n", to: "demand.yaml")
+        }
         let input = try ClusterInput([folder.path], overrides: ["engine=redis:7.2"] + settings + words)
         return try withExtendedLifetime(folder) { try body(input) }
     }

@@ -17,7 +17,7 @@ package struct ServerUsage: Codable, Sendable {
 
     /// The resident memory in one state, such as an AOF rewrite.
     package struct MemoryState: Codable, Sendable {
-        /// `steady`, `table doubling`, `AOF rewrite`, `snapshot` or `full resync`.
+        /// `steady`, `table doubling`, `AOF rewrite`, `snapshot`, `full resync` or `measured peak`.
         package var state: String
         /// The resident memory, in bytes.
         package var resident: Double
