@@ -165,7 +165,7 @@ extension ClusterState {
 
     // MARK: Masters
 
-    /// Groups the running masters by the state of their shards' servers, and by whether a slot is migrating away.
+    /// Groups the running masters by the state of their shards' servers, and by their side in a slot migration.
     private func classesOfMasters(_ masterFault: Fault.MasterFault) -> [FaultClass] {
         let migrationSources = Set(servers.flatMap(\.blockingImports.value))
         // A shard lists its master first.
@@ -173,7 +173,7 @@ extension ClusterState {
             model.servers[shard[0]].health.value != .down
         }
         let groups = grouped(runningShards) { shardIndex, shard in
-            shard.map(state) + ["\(migrationSources.contains(shardIndex))"]
+            shard.map(state) + ["\(migrationSources.contains(shardIndex)) \(servers[shardIndex].blockingImports.value.isEmpty)"]
         }
         // Shards that differ at all are hit in turn, the one with the most writes first.
         guard groups.count > 1 || model.shardLoads.contains(where: { $0 != model.shardLoads[0] }) else {

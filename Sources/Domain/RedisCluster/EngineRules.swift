@@ -89,7 +89,7 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     /// Valkey 8, #754); before, the slots had no owner until the new master was heard.
     var demotionNamesMaster = false
     /// With `demotionNamesMaster`, the slots move to the new master too (clusterMoveNodeSlots; Redis 7.4, Valkey 9).
-    var demotionMovesSlots = false
+    package var demotionMovesSlots = false
     /// A header that announces its sender as a replica, with an epoch older than the known one, ends the packet's
     /// processing (Valkey 8.0.3); before, the role is accepted and only the slots are ignored.
     var dropsStaleDemotions = false

@@ -11,10 +11,8 @@ package enum MigrationMethod: String, Sendable, Codable {
     case atomicExport
 
     package init(_ version: ServerVersion) {
-        if version.isAtLeast(ServerVersion(.redis, 8, 4)) {
-            self = .atomicImport
-        } else if version.isAtLeast(ServerVersion(.valkey, 9, 0)) {
-            self = .atomicExport
+        if version.hasAtomicMigration {
+            self = version.product == .valkey ? .atomicExport : .atomicImport
         } else {
             self = .keyByKey
         }

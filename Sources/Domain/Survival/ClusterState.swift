@@ -19,7 +19,7 @@ package final class ClusterState: Sendable {
         package let health: Fact<Health>
         package let conf: Fact<RedisConf>
         package let writeRefusal: Fact<WriteRefusal?>
-        /// Shards whose failover makes this master refuse writes, because it is importing a slot from them.
+        /// Shards from which this master is importing a slot that a failover of either side would leave half open.
         package let blockingImports: Fact<[Int]>
     }
 

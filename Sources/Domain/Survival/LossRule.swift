@@ -34,7 +34,7 @@ extension ClusterState {
             let originalMaster = shardNumber
             let replacesMaster = !candidates.contains(originalMaster)
             let mayRefuseWrites = candidates.contains { servers[$0].writeRefusal.value != nil }
-            if mayRefuseWrites || (replacesMaster && hasBlockedImporter(of: shardNumber, isLost)) {
+            if mayRefuseWrites || (replacesMaster && hasOpenSlot(shardNumber)) {
                 harms.append(.writesRefused)
             }
             let replicaCount = linkedSurvivors.count - 1
@@ -75,9 +75,10 @@ extension ClusterState {
         return replicaProblem.isOnlyStaleData && conf.replicaValidityFactor == 0 && !conf.replicaNoFailover
     }
 
-    /// A surviving master imports a slot from this shard, and refuses writes if the shard fails over.
-    private func hasBlockedImporter(of shard: Int, _ isLost: (Int) -> Bool) -> Bool {
-        (0..<model.shape.masters).contains { !isLost($0) && servers[$0].blockingImports.value.contains(shard) }
+    /// The shard is the source or the target of a migration that its failover would leave half open.
+    private func hasOpenSlot(_ shard: Int) -> Bool {
+        !servers[shard].blockingImports.value.isEmpty
+            || (0..<model.shape.masters).contains { servers[$0].blockingImports.value.contains(shard) }
     }
 
     func replicasNeeded(by server: Int) -> Int { servers[server].conf.value.replicasNeeded }

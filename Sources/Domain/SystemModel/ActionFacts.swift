@@ -100,7 +100,7 @@ package struct ActionFacts: Sendable, Equatable {
             case .forget(let target, let others): Self(.order, "CLUSTER FORGET", target, with: others)
             case .reset(let target, _): Self(.order, "CLUSTER RESET", target)
             case .meet(let target, let member): Self(.order, "CLUSTER MEET", target, with: member)
-            case .moveSlots(let target, let recipient, _, let duration):
+            case .moveSlots(let target, let recipient, _, let duration, _):
                 Self(.order, "a slot migration", target, with: recipient, for: duration)
             case .rollingRestart: Self(.maintenance, "a rolling restart").causing(.gracefulStop)
             case .restartServers: Self(.maintenance, "a rolling restart")

@@ -96,8 +96,8 @@ package enum Action: Sendable, Equatable {
     /// CLUSTER MEET, sent to the servers that are to join the cluster through one of its members.
     case meet(Target, with: Target)
     /// `redis-cli --cluster reshard`: once their keys have moved, which takes `duration` ns, `count` slots belong to
-    /// another master; nil moves all slots of the sources.
-    case moveSlots(from: Target, to: Target, count: Int?, duration: Int64)
+    /// another master; nil moves all slots of the sources. Unless the migration is atomic, one slot is open meanwhile.
+    case moveSlots(from: Target, to: Target, count: Int?, duration: Int64, isAtomic: Bool = false)
     /// Kills the server and deletes its files before it next starts.
     case loseVolume(Target, restartAfter: Int64?)
     /// `kubectl rollout restart` of all StatefulSets, at once or each after `kubectl rollout status` of the one before.

@@ -36,6 +36,8 @@ package struct Outcome: Sendable, Equatable {
     package var worstSlotUnserved: Int64 = 0
     /// Why the cluster did not recover, if it did not.
     package var obstacle = Obstacle.none
+    /// A slot that a failover has left half open.
+    package var brokenSlot: BrokenSlot?
     /// Lost writes that some replica had confirmed, so that a client's WAIT 1 had returned 1 for them.
     package var confirmedWritesLost: Double = 0
     /// The largest part of `writesLost`; nil if no write is lost.
@@ -104,7 +106,7 @@ package struct Outcome: Sendable, Equatable {
         case tooFewReplicas = "writes are refused: a master has fewer replicas than min-replicas-to-write requires"
         case diskFull = "writes are refused: a master's volume is full"
         case refusesWrites = "writes are refused: a master is over its maxmemory, can't save, or lacks slot coverage"
-        case stuckImport = "writes are refused: a master is importing a slot from a master that was replaced"
+        case stuckImport = "a slot is half open: a master was replaced while the slot's keys were moving"
         case podStuck = "a pod is stuck"
         case storageAway = "storage is unavailable"
         case busy = "a server's event loop can't keep up: process.tickCost or packetCost is too high"

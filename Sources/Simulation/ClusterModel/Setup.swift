@@ -40,6 +40,7 @@ extension ClusterSimulation {
         }
         // Servers that the input shows as down die now, so that the others notice it during the warm-up.
         for p in 0..<count where traits[p].isDown { die(p, closesSockets: true) }
+        openInitialSlots()
         servingChanged(at: 0)
         scheduleTimeline()
         pods?.retryPending(self)

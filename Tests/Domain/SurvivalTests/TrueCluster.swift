@@ -80,7 +80,7 @@ struct TrueCluster {
     private func survives(losing isLost: (Server) -> Bool) -> Bool {
         let lostShards = servers.filter { $0.isMaster && isLost($0) }.map(\.shard)
         guard lostShards.isEmpty || 2 * (masters - lostShards.count) > masters else { return false }
-        if isMigrating, lostShards.contains(1), !lostShards.contains(0) { return false }
+        if isMigrating, lostShards.contains(1) || lostShards.contains(0) { return false }
         return (0..<masters).allSatisfy { shard in
             let linked = servers.filter { $0.shard == shard && !isLost($0) && $0.runs && $0.trouble != .linkDown }
             let heirs = linked.filter { lostShards.contains(shard) ? $0.trouble != .noFailover : $0.isMaster }

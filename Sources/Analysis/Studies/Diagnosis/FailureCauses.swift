@@ -31,7 +31,8 @@ extension CauseReader {
         case .addressesLost:
             return Cause(.newAddresses, "the \(serverNoun)s get new addresses at once, and can't find each other")
         case .tooFewReplicas: return tooFewReplicas(of: outcome.lastDelay?.server)
-        case .diskFull, .refusesWrites, .stuckImport:
+        case .stuckImport: return outcome.brokenSlot.map(cause(of:)) ?? fallback
+        case .diskFull, .refusesWrites:
             guard let master = outcome.lastDelay?.server else { return fallback }
             return Cause(fallback.id, "\(fallback.text) (\(name(master)))", servers: [master])
         case .busy: return fallback
@@ -60,6 +61,17 @@ extension CauseReader {
         model.defect.map { defect in
             Cause(.defect(defect), defect.rawValue + (model.evidence.remedy.map { "; \($0)" } ?? ""))
         }
+    }
+
+    private func cause(of slot: BrokenSlot) -> Cause {
+        let replaced: String = "\(name(slot.replaced)) is replaced while it \(slot.wasSource ? "exports" : "imports")"
+        let effect: String =
+            slot.wasSource
+            ? "the keys that have moved read as missing"
+                + (model.conf.requireFullCoverage ? ", and the target can answer CLUSTERDOWN to everything" : "")
+            : "the source still redirects clients to it for moved and new keys"
+        return Cause(
+            .obstacle(.stuckImport), "\(replaced) a slot, which stays half open: \(effect)", servers: [slot.replaced])
     }
 
     private var storageLoss: Cause {

@@ -8,8 +8,7 @@ package enum SimulatorLimitations {
 
     /// Matches docs/accuracy.md.
     static let notModelled = [
-        "The individual steps of a resharding, and atomic slot migration: moving the keys takes time, and then all "
-            + "slots change owner at once.",
+        "The single slots of a resharding, which change owner in batches.",
         "Servers that Valkey 8.1 and later re-add automatically after CLUSTER RESET or FORGET.",
         "Pod preemption, per-worker volume limits, kubelet evictions and cluster autoscaling.",
         "Memory outside full resyncs: an AOF rewrite or a snapshot kills no server. Fork pauses count only for "

@@ -47,6 +47,8 @@ package struct ServerVersion: Sendable, Hashable {
     /// As messages name it: `redis-server 7.2`.
     package var server: String { "\(product.rawValue)-server \(number)" }
 
+    package var hasAtomicMigration: Bool { (major, minor) >= (product == .redis ? (8, 4) : (9, 0)) }
+
     /// Compares the numbers only; the caller decides what that means across products.
     package func isOlder(than other: ServerVersion) -> Bool {
         (major, minor, lastRelease ?? .max) < (other.major, other.minor, other.lastRelease ?? .max)

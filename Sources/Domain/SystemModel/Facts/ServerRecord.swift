@@ -122,12 +122,12 @@ extension SystemModel {
         return servers[server].writeRefusal.value
     }
 
-    /// The shards whose failover makes this master refuse all writes, because it is importing a slot from them.
+    /// The shards from which this master is importing a slot that a failover of either side would leave half open.
     ///
     /// Valkey 8 and later follow the source of a migration to its new master.
     package func blockingImports(of server: Int) -> [Int] {
         let followsFailover = engine.version.product == .valkey && engine.version.major >= 8
-        guard server < shape.masters, !followsFailover, conf(of: server).requireFullCoverage else { return [] }
+        guard server < shape.masters, !followsFailover else { return [] }
         return servers[server].importsFrom.value
     }
 

@@ -123,7 +123,7 @@ struct UnhealthyServers {
                 blocksWrites ? .problem : .warning, [master],
                 "a slot migration from \(model.names(of: sources)) is unfinished",
                 blocksWrites
-                    ? "if the source fails over, this master refuses all writes until CLUSTER SETSLOT STABLE"
+                    ? "a failover of either master leaves the slot half open, and some of its keys out of reach"
                     : "a failover of either master leaves the slot split between two shards",
                 remedy: "let the resharding finish, or close the slot with the plan of --patch",
                 rule: .unfinishedMigration)

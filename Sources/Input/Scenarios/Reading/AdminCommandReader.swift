@@ -80,6 +80,13 @@ struct AdminCommandReader {
         let toField = fields.require("to", "moveSlots needs a destination master", instead: "add to: \(example)")
         let slots = fields.take("slots")
         let duration = fields.take("over").map { Scalars.duration($0, "over", log) } ?? 0
+        let isAtomic = fields.boolean("atomic") ?? false
+        if isAtomic, !extent.model.engine.version.hasAtomicMigration, let location = (fromField ?? toField)?.location {
+            log.error(
+                at: location, "atomic: true in moveSlots", "atomic slot migration needs Redis 8.4 or Valkey 9",
+                instead: "remove atomic, or set a later engine")
+            return nil
+        }
         // Nil means all slots of the source.
         var slotCount: Int?
         if let slots, slots.text != "all" {
@@ -92,7 +99,7 @@ struct AdminCommandReader {
             requireMaster(destination, toField, "only masters have slots"),
             source == .all || requireDistinct(source, destination, toField)
         else { return nil }
-        return .moveSlots(from: source, to: destination, count: slotCount, duration: duration)
+        return .moveSlots(from: source, to: destination, count: slotCount, duration: duration, isAtomic: isAtomic)
     }
 
     // MARK: Targets

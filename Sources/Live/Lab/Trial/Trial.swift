@@ -171,7 +171,7 @@ package actor Trial {
         case .drop(let step): try await dropPackets(ofStep: step, due: due)
         case .heal(let step): try await heal(step: step)
         case .moveSlots(let step):
-            guard case .moveSlots(_, _, let count, _) = scenario.timeline[step].action else { return }
+            guard case .moveSlots(_, _, let count, _, _) = scenario.timeline[step].action else { return }
             let roles = try await cluster.currentRoles()
             _ = await cluster.moveSlots(count, from: pastTargets[step], to: partners[step]?.first, roles)
         // This entry only keeps the trial running until it is due.
@@ -286,7 +286,7 @@ package actor Trial {
         case .meet:
             action = .meet
             time = await cluster.meet(targets, with: partners.first)
-        case .moveSlots(_, _, let count, let duration):
+        case .moveSlots(_, _, let count, let duration, _):
             action = .moveSlots
             if duration == 0 {
                 time = await cluster.moveSlots(count, from: targets, to: partners.first, roles)

@@ -7,8 +7,8 @@ import SystemModel
 struct AdminCommands {
     enum AdminCommand {
         case command(Input, to: Int)
-        /// All keys of a resharding have moved.
-        case moveSlots(step: Int)
+        /// The resharding with this index moves its next batch of slots.
+        case continueResharding(Int)
         /// The rolling restart checks whether the next server may be restarted.
         case checkRestarts
     }
@@ -35,7 +35,7 @@ extension ClusterSimulation {
     /// Sends the commands of a scenario's step to its targets.
     ///
     /// - Parameter partners: the servers that the command names, such as the master to follow or the server to meet.
-    func order(_ step: Int, _ action: Action, _ targets: [Int], _ partners: [Int]) {
+    func order(_ action: Action, _ targets: [Int], _ partners: [Int]) {
         switch action {
         case .replicate:
             guard let master = partners.first else { return note(noProcess, "there is no master to follow") }
@@ -48,11 +48,11 @@ extension ClusterSimulation {
             guard let member = partners.first else { return note(noProcess, "there is no server to meet") }
             send(targets.flatMap { slotClaimCommands(of: $0) + [.command(.meet(network.addresses[member]), to: $0)] })
             for p in targets { join(p) }
-        case .moveSlots(_, _, _, let duration):
+        case .moveSlots(_, _, let wanted, let duration, let isAtomic):
             guard let target = partners.first, isCovered(for: target) else {
                 return note(noProcess, "redis-cli refuses to reshard while a master with slots does not answer")
             }
-            send([.moveSlots(step: step)], after: duration)
+            beginResharding(wanted, from: targets, to: target, over: duration, isAtomic: isAtomic)
         default: break
         }
     }
@@ -70,7 +70,7 @@ extension ClusterSimulation {
     /// Runs the command with this index in `AdminCommands.given`.
     func execute(_ number: Int) {
         switch faults.orders.given[number] {
-        case .moveSlots(let step): moveSlots(step)
+        case .continueResharding(let index): continueResharding(index)
         case .checkRestarts: continueRestarts()
         case .command(let input, let p):
             guard processes[p].state == .running else { return note(p, "does not answer the operator") }

@@ -13,6 +13,8 @@ struct Faults {
     var orders = AdminCommands()
     var shortages = MemoryShortages()
     var restarts: ServerRestarts
+    var reshardings: [ReshardingProgress] = []
+    var openSlots: [OpenSlot] = []
     /// By timeline step: the processes that it hit, and those that its command names, such as the master to follow.
     private(set) var targets: [[Int]] = []
     private(set) var partners: [[Int]] = []
@@ -43,6 +45,8 @@ struct Faults {
         creation = Creation()
         shortages.reset()
         restarts.reset()
+        reshardings.removeAll()
+        openSlots.removeAll()
         targets.removeAll(keepingCapacity: true)
         partners.removeAll(keepingCapacity: true)
         parts.removeAll(keepingCapacity: true)
@@ -173,7 +177,7 @@ extension ClusterSimulation {
             if storage.onNFS { storageFault(fault, targets, duration) }
         case .failover(_, let mode):
             for p in targets { manualFailover(p, mode) }
-        case .replicate, .forget, .reset, .meet, .moveSlots: order(step, action, targets, faults.partners[step])
+        case .replicate, .forget, .reset, .meet, .moveSlots: order(action, targets, faults.partners[step])
         case .crashNode(let target, let duration): crash(target, targets, duration)
         case .deletePod(_, let grace):
             for p in targets { withVictim(p) { pods?.delete(self, p, grace) } }

@@ -4,21 +4,22 @@ import RedisCluster
 import SystemModel
 
 /// The end of `redis-cli --cluster reshard` (clusterManagerCommandReshard of 7.0): slots whose keys have moved become
-/// another master's. The model moves them all at once; redis-cli moves them one by one.
+/// another master's. The model moves them in batches; redis-cli moves them one by one.
 ///
 /// Ownership is tracked by part: a range of slots with one owner. Moving some slots of a part splits it.
 extension ClusterSimulation {
-    func moveSlots(_ step: Int) {
-        guard case .moveSlots(_, _, let wanted, _) = scenario?.timeline[step].action else { return }
-        moveSlots(wanted, from: faults.targets[step], to: faults.partners[step].first)
-    }
-
     /// - Parameter wanted: nil moves all slots.
-    func moveSlots(_ wanted: Int?, from masters: [Int], to target: Int?) {
+    /// - Returns: the slots that the last source gives.
+    @discardableResult
+    func moveSlots(_ wanted: Int?, from masters: [Int], to target: Int?) -> SlotSetID {
         let sources = masters.filter { $0 != target && ownsSlotsNow($0) }
         guard let target, processes[target].state == .running, nodes[target].isMaster,
             !sources.isEmpty
-        else { return note(noProcess, "no slots move: the source and target masters must be running") }
+        else {
+            note(noProcess, "no slots move: the source and target masters must be running")
+            return SlotSets.empty
+        }
+        var previousBatch = SlotSets.empty
         refillShard(of: target)
         let targetShardKey = shardKey(of: target)
         let id = processes[target].nodeID
@@ -35,7 +36,7 @@ extension ClusterSimulation {
             // Moving the last slot on its own gives the same result here.
             let movesLastSlotAlone =
                 amount > 1 && amount == slotCounts[index] && !nodes[source].conf.allowReplicaMigration
-            var previousBatch = SlotSets.empty
+            previousBatch = SlotSets.empty
             let batchSizes = movesLastSlotAlone ? [amount - 1, 1] : [amount]
             for batchSize in batchSizes {
                 let slots = take(batchSize, from: source, targetShardKey, after: previousBatch)
@@ -45,6 +46,15 @@ extension ClusterSimulation {
             }
         }
         send(commands)
+        return previousBatch
+    }
+
+    /// Makes the source's lowest slot that is not in `earlier` a part of its own.
+    func lowestSlot(of source: Int, after earlier: SlotSetID) -> Int? {
+        guard let part = bus.slots.layout.order.first(where: { isStillOwned($0, at: source, earlier) }) else {
+            return nil
+        }
+        return bus.slots.layout.parts[part].count > 1 ? cutSlots(part, first: 1) : part
     }
 
     /// clusterManagerCheckCluster: each slot has an owner, and all owners answer.

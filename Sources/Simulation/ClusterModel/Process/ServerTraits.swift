@@ -18,8 +18,6 @@ struct ServerTraits {
     private(set) var hasNoData = false
     /// As a master it answers every write with an error.
     let refusesWrites: Bool
-    /// The masters, by process, from which it is importing a slot. Their failover makes it refuse writes.
-    let importsFrom: [Int]
 
     /// - Parameter isUpdated: its pod has the current template, even if the model says that it is outdated.
     init(of server: Int, in model: SystemModel, isUpdated: Bool = false) {
@@ -31,7 +29,6 @@ struct ServerTraits {
         format = outdated?.dataFormat ?? DataFormat(engine.version, conf: conf, options: model.formatOptions)
         isDown = record.health.value == .down
         refusesWrites = model.writeRefusal(of: server) != nil
-        importsFrom = model.blockingImports(of: server)
         // The rest applies only to replicas, which are numbered after the masters.
         guard case .cannotTakeOver(let replicaProblem) = record.health.value, server >= model.shape.masters else {
             return

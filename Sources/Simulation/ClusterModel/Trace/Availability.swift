@@ -118,6 +118,8 @@ extension ClusterSimulation {
     ///
     /// It also starts and stops the growth of masters' offsets, and counts the writes that a restarted master has lost.
     func servingChanged(at time: Int64) {
+        let hasOpenSlots: Bool = !faults.openSlots.isEmpty
+        if hasOpenSlots { updateOpenSlots() }
         availability.beginScan()
         for p in 0..<count {
             let isWritable = acceptsWrites(p, at: time)
@@ -132,7 +134,7 @@ extension ClusterSimulation {
             }
             guard nodes[p].isMaster, answersReads(p, at: time), isWithMajority(p, at: time) else { continue }
             for part in bus.slots.span(of: nodes[p].table.peers[0].slots)
-            where nodes[p].owners[part] == ClusterNode.myself {
+            where nodes[p].owners[part] == ClusterNode.myself && !(hasOpenSlots && hasUnreachableKeys(part)) {
                 availability.find(master: p, of: part, acceptsWrites: isWritable)
             }
         }
@@ -192,20 +194,12 @@ extension ClusterSimulation {
         return hasGoodReplicas(p) && !traits[p].refusesWrites && !isStuckImporting(p)
     }
 
-    /// A master ignores new claims on a slot that it is importing (clusterUpdateSlotsConfigWith). After a failover of
-    /// the source, the slot has no working owner in its view, and its cluster_state is fail.
-    func isStuckImporting(_ p: Int) -> Bool {
-        traits[p].importsFrom.contains { source in
-            guard let part = model.initialState.part(ofMaster: source) else { return false }
-            return nodes[p].owners[part] != nodes[p].table.index(of: processes[source].nodeID)
-        }
-    }
-
     /// Clients can read from a master, or from a replica after READONLY (getNodeByQuery). processCommand has the rules
     /// for a server that is loading or has no link to its master.
     func answersReads(_ p: Int, at time: Int64) -> Bool {
         guard processes[p].state == .running, nodes[p].stateIsOk || nodes[p].conf.allowReadsWhenDown,
-            processes[p].stalledUntil <= time, !isLoadingDuringSync(p)
+            processes[p].stalledUntil <= time, !isLoadingDuringSync(p),
+            nodes[p].conf.allowReadsWhenDown || !isStuckImporting(p)
         else { return false }
         return nodes[p].isMaster || nodes[p].replication.linkUp || nodes[p].conf.servesStaleData
     }

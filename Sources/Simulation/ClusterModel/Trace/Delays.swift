@@ -20,6 +20,7 @@ extension ClusterSimulation {
     /// A part without a working master can stop all others, so it is the better explanation.
     private func presentDelay(at time: Int64) -> DelayLedger.Entry? {
         var refusing: (part: Int, master: Int)?
+        var halfOpen: DelayLedger.Entry?
         for part in availability.parts.indices where availability.parts[part].isDown {
             let master: Int = availability.shardHistory.masters[part]
             guard master >= 0 else { continue }
@@ -28,9 +29,13 @@ extension ClusterSimulation {
                 let hindrance = reason == .shutdown ? nil : hindrance(toReplacing: master, of: part, at: time)
                 return (part, Delay(reason: .master(reason), hindrance: hindrance, server: master))
             }
+            if faults.openSlots.contains(where: { $0.part == part && $0.replaced != nil }) {
+                halfOpen = (part, Delay(reason: .refusedWrites, server: master))
+                continue
+            }
             if refusing == nil || isInStartDelay(master, at: time) { refusing = (part, master) }
         }
-        return refusing.map { ($0.part, Delay(reason: refusal(by: $0.master, at: time), server: $0.master)) }
+        return refusing.map { ($0.part, Delay(reason: refusal(by: $0.master, at: time), server: $0.master)) } ?? halfOpen
     }
 
     /// Nil if the master runs, and answers its clients.

@@ -36,7 +36,7 @@ extension ClusterSimulation {
         }
         guard let master = owner(of: part) else { return whyNoFailover(of: part) }
         if traits[master].refusesWrites { return .refusesWrites }
-        if isStuckImporting(master) { return .stuckImport }
+        if !brokenSlots.isEmpty { return .stuckImport }
         if faults.hasFullDisk(master, at: events.now) { return .diskFull }
         if hasPermanentPartition { return .cutOff }
         return hasGoodReplicas(master) ? .notYet : .tooFewReplicas

@@ -263,6 +263,7 @@ extension ClusterSimulation {
         traceStrandedReplicas(at: horizon)
         if !outcome.recovered {
             outcome.obstacle = failure.map(Outcome.Obstacle.init) ?? obstacle()
+            outcome.brokenSlot = brokenSlots.first
             traceObstacle(at: horizon)
         }
     }

@@ -83,8 +83,9 @@ extension ClusterSimulation {
             "CLUSTER FORGET of \(targetNames) sent to \(others == .all ? "all others" : partners)"
         case .reset(_, let isHard): "CLUSTER RESET \(isHard ? "HARD" : "SOFT") sent to \(targetNames)"
         case .meet: "CLUSTER MEET sent to \(targetNames), to join \(partners)"
-        case .moveSlots(_, _, let amount, let duration):
-            "redis-cli moves \(amount.map { "\($0)" } ?? "all") slots from \(targetNames) to \(partners)"
+        case .moveSlots(_, _, let amount, let duration, let isAtomic):
+            (isAtomic ? "an atomic migration" : "redis-cli")
+                + " moves \(amount.map { "\($0)" } ?? "all") slots from \(targetNames) to \(partners)"
                 + (duration > 0 ? ", which takes \(durationText(duration))" : "")
         default: ""
         }
