@@ -173,7 +173,9 @@ extension ClusterState {
             model.servers[shard[0]].health.value != .down
         }
         let groups = grouped(runningShards) { shardIndex, shard in
-            shard.map(state) + ["\(migrationSources.contains(shardIndex)) \(servers[shardIndex].blockingImports.value.isEmpty)"]
+            shard.map(state) + [
+                "\(migrationSources.contains(shardIndex)) \(servers[shardIndex].blockingImports.value.isEmpty)"
+            ]
         }
         // Shards that differ at all are hit in turn, the one with the most writes first.
         guard groups.count > 1 || model.shardLoads.contains(where: { $0 != model.shardLoads[0] }) else {

@@ -46,6 +46,11 @@ package struct FaultResult: Sendable {
     /// The most shards that a run leaves without any of their keys.
     package var emptiedShards: Int { runs.map { Int($0.outcome[.shardsEmptied]) }.max() ?? 0 }
 
+    /// The mean number of acknowledged writes that a run loses, rounded.
+    package var lostWrites: Double {
+        (runs.map(\.outcome.writesLost).reduce(0, +) / Double(max(1, runs.count))).rounded()
+    }
+
     package var resyncFailure: ResyncFailure? { runs.lazy.compactMap(\.resyncFailure).first }
 
     /// The most frequent reason why a run did not recover.

@@ -107,7 +107,7 @@ struct PlanFolder {
     }
 
     /// The option that writes another plan beside this one.
-    var nextPatchOption: String { "--patch \(Phrase.shellQuoted(PatchIndex.unusedFolder(after: typedFolder)))" }
+    var nextPatchOption: String { "--patch \(Phrase.shellQuoted(UnusedPath.after(typedFolder)))" }
 
     var name: String { URL(filePath: root).lastPathComponent }
 

@@ -66,7 +66,9 @@ struct OpenSlotTests {
     }
 
     @Test func otherFaultsLeaveTheSlotWhole() throws {
-        let faults: [(Action, Int64)] = [(Self.kill(2), 5), (Self.kill(3), 5), (Self.kill(0, for: 0), 5), (Self.kill(0), 21)]
+        let faults: [(Action, Int64)] = [
+            (Self.kill(2), 5), (Self.kill(3), 5), (Self.kill(0, for: 0), 5), (Self.kill(0), 21),
+        ]
         for (fault, time) in faults { #expect(try simulation(fault, at: time).replicate(0).servesAgain, "\(fault)") }
     }
 }

@@ -267,6 +267,7 @@ package struct OverviewReport {
         line.accepted = acceptance(of: event.kind, line.status)
         line.diagnosis = diagnosis
         if case .drifts? = event.problem() { line.onlyDrifts = true }
+        line.lostWrites = result.lostWrites > 0 ? result.lostWrites : nil
         line.lostShards = result.emptiedShards > 0 ? result.emptiedShards : nil
         return line
     }

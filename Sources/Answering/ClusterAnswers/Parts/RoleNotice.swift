@@ -94,7 +94,7 @@ package struct RoleNotice {
         let paths = Array(arguments.prefix { !$0.hasPrefix("--") })
         // If the model already comes from standard input, the roles can't be piped in too.
         guard !arguments.contains("-") else {
-            let file: String = lacksPodAddresses ? "pods.txt" : "nodes.txt"
+            let file: String = UnusedPath.like(lacksPodAddresses ? "pods.txt" : "nodes.txt")
             return "\(query) > \(file)    # then pass \(file) along with the model"
         }
         // Leave the run count and the seed out of the suggested command.
@@ -107,7 +107,7 @@ package struct RoleNotice {
                 options.append(option)
             }
         }
-        return "\(query) | \(CommandText.of(commandName, paths + ["-"] + options, settings))"
+        return "\(query) | \(CommandText.suggestion(commandName, paths + ["-"] + options, settings))"
     }
 }
 

@@ -162,6 +162,7 @@ extension DiffResult.Figure.Cell {
             effect: EventEffect(event).predicate, detail: details.isEmpty ? nil : details.joined(separator: "; "),
             isDown: event.status == .down)
         diagnosis = event.diagnosis
+        lostWrites = event.lostWrites
         brief = ([median] + Self.harms(of: event)).joined(separator: ", ")
         harm = Self.harms(of: event).isEmpty ? nil : Self.harms(of: event).joined(separator: ", ")
         tail = event.ends == .alone ? event.downtime.p99 : nil

@@ -183,8 +183,8 @@ package struct DiffSurvey {
             let (output, file): (String, String) =
                 query.hasSuffix("CLUSTER NODES") ? ("CLUSTER NODES", "nodes.txt") : ("the table of pods", "pods.txt")
             return RoleSource(
-                source: "assumed", notice: "Roles are assumed. Save \(output) \(use).", command: "\(query) > \(file)",
-                query: query)
+                source: "assumed", notice: "Roles are assumed. Save \(output) \(use).",
+                command: "\(query) > \(UnusedPath.like(file))", query: query)
         }
     }
 

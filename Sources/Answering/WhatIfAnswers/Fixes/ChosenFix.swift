@@ -61,10 +61,12 @@ package struct ChosenFix {
                 return "Whether the event needs a fix depends on input that Rehearse could not judge."
             }
             let limit: String = Phrase.setting(event.limit)
+            // The limit is on the downtime, and says nothing about lost data.
+            let losesData: Bool = event.result.lostWrites > 0 || event.result.aftermath.withoutKeys.value > 0
+            let lead: String = losesData ? "The downtime needs no fix" : "This event needs no change to the cluster"
             return event.result.downtime.p99.value <= event.limit
-                ? "This event needs no change to the cluster: its default limit is \(limit)."
-                : "This event needs no change to the cluster, although its slowest runs take over \(limit): "
-                    + "\(event.result.kind.unavoidableDelay)."
+                ? "\(lead): its default limit is \(limit)."
+                : "\(lead), although its slowest runs take over \(limit): \(event.result.kind.unavoidableDelay)."
         }
         if lab.hasExcludedParts { return "No allowed step helps. Without --patch and --skip, more changes are tried." }
         if event.waitsForFault {

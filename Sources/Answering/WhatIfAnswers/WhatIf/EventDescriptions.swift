@@ -63,7 +63,7 @@ struct EventDescriptions {
     private func describe(_ id: String, in side: WhatIfSide.Results, _ cell: inout Cell) {
         guard let event = side.events[id] else { return }
         if let network = event.network, let line = side.diffSide.overview.events.first(where: { $0.id == id }) {
-            return describe(network, line, event.result, &cell)
+            return describe(network, line, &cell)
         }
         let result: FaultResult = event.result
         guard !result.isDown, !result.faults[0].kinds.allSatisfy(\.isPlanned) else { return }
@@ -75,25 +75,23 @@ struct EventDescriptions {
             case result.runs.count: "with a failover"
             default: "with a failover in \(fraction) of runs"
             }
-        if !hasChange, cell.isDown != true, cell.value != 0 { cell.effect? += ", \(clause)" }
+        let hasDamage: Bool = cell.isDown == true || cell.harm != nil || cell.lostWrites != nil
+        if !hasChange, !hasDamage, cell.value != 0 { cell.effect? += ", \(clause)" }
         if events.count > 1, !hasChange { cell.brief? += ", \(clause)" }
         // Only several events need it here, because the headline has room for one.
         if events.count > 1 { cell.detail = [clause, cell.detail].compactMap(\.self).joined(separator: "; ") }
     }
 
-    private func describe(
-        _ network: NetworkFaultText, _ line: ClusterOverview.Event, _ result: FaultResult, _ cell: inout Cell
-    ) {
-        let lostWrites: Double = result.runs.map(\.outcome.writesLost).reduce(0, +) / Double(result.runs.count)
-        let loss: String? = lostWrites >= 1 ? "clients lose \(Phrase.count(Int(lostWrites.rounded()), "write"))" : nil
+    private func describe(_ network: NetworkFaultText, _ line: ClusterOverview.Event, _ cell: inout Cell) {
+        let loss: String? = line.lostWrites.map { "clients lose \(Phrase.count(Int($0), "write"))" }
         let costs: [String] = [network.lagClause, loss].compactMap(\.self)
         let remarks: [String] = Cell.remarks(on: line)
         cell.text = ([network.brief] + remarks).joined(separator: ", ")
         cell.brief = ([network.brief] + Cell.harms(of: line)).joined(separator: ", ")
-        cell.effect = [
-            events.count == 1 && !hasChange ? network.effect : network.shortEffect, EventEffect(line).damage,
-        ]
-        .compactMap(\.self).joined(separator: ", ")
+        let damage: String? = EventEffect(line).damage
+        let hasRoom: Bool = events.count == 1 && !hasChange && damage == nil
+        cell.effect = [hasRoom ? network.effect : network.shortEffect, damage].compactMap(\.self).joined(
+            separator: ", ")
         var details: [String] = costs
         if let detail = cell.detail { details.append(detail) }
         if events.count == 1, let delay = network.retransmissions { details.append(delay) }

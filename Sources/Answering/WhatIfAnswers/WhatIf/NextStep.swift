@@ -43,9 +43,6 @@ extension NextStep {
 
 /// Follows the event in question, then the worst effect of the change, and only then today's other problems.
 private struct Adviser {
-    /// Any failover can lose a few writes. From this number on, the protections are worth comparing.
-    private static let notableLoss: Double = 100
-
     let compared: ComparedAlternative
     let question: WhatIfQuestion
     let asked: AskedCluster
@@ -107,7 +104,8 @@ private struct Adviser {
                 alternative.command("capacity"))
         }
         let costs: [DiffResult.Figure] = cluster.costsToExplain.filter {
-            $0.id == DiffResult.Figure.lostWritesID ? ($0.after.value ?? 0) >= Self.notableLoss : $0.verdict == .worse
+            $0.id == DiffResult.Figure.lostWritesID
+                ? ($0.after.value ?? 0) >= EventEffect.notableLoss : $0.verdict == .worse
         }
         let latency: DiffResult.Figure? = costs.first { $0.kind == .load }
         if let event = worse.first, latency?.advice == nil || !cluster.brokenEvents.isEmpty {

@@ -75,7 +75,9 @@ struct WhatIfHeadline {
             guard let harm = harms(in: cluster, besides: event.id).first else {
                 return answer + (isSame ? ", much as before" : "")
             }
-            let isBad: Bool = event.verdict == .worse || event.after.isDown == true || event.after.harm != nil
+            let isBad: Bool =
+                event.verdict == .worse || event.after.isDown == true || event.after.harm != nil
+                || event.after.lostWrites != nil
             return "\(answer), \(isBad ? "and" : "but") \(harm)"
         }
         let harms: [String] = harms(in: cluster)

@@ -151,7 +151,9 @@ struct WhatIfCommand: ParsableCommand {
             Phrase.lines(of: message, width: min(100, Console.width)).forEach(Console.error)
             let corrected: [String] = survey.corrected(after: error)
             let canSuggest: Bool = !corrected.isEmpty && corrected.allSatisfy { Self.withoutSecret($0) == $0 }
-            Console.error("Try: \(canSuggest ? survey.command(corrected) : "rehearse help what-if")")
+            // Nothing was written, so the corrected question keeps the report that the user has asked for.
+            let report: String = options.output.reporting.file.map { " --report \(Phrase.shellQuoted($0))" } ?? ""
+            Console.error("Try: \(canSuggest ? survey.command(corrected) + report : "rehearse help what-if")")
             throw ExitCode.validationFailure
         } catch is Interrupted {
             Console.error("interrupted before all alternatives were simulated: there is nothing to compare")
@@ -165,7 +167,6 @@ struct WhatIfCommand: ParsableCommand {
         arguments.appendOption("--fail-on", failOn)
         arguments.appendOption("--policy", policy)
         arguments.appendOption("--patch", patch.folder)
-        arguments.appendOption("--report", options.output.reporting.file)
         arguments.appendOption("--accept", each: accept)
         if strict { arguments.append("--strict") }
         arguments.appendOption("--client", each: libraries.presets)

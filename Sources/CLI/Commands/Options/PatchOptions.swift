@@ -1,7 +1,7 @@
 import ArgumentParser
 import ClusterAnswers
 import FoundationEssentials
-import ModelSources
+import SavedText
 import Wording
 
 /// `--patch`, for every command that proposes a change.
@@ -16,7 +16,7 @@ struct PatchOptions: ParsableArguments {
     func validate() throws {
         guard let folder else { return }
         if FileManager.default.fileExists(atPath: folder) {
-            let unused = Phrase.shellQuoted(PatchIndex.unusedFolder(after: folder))
+            let unused = Phrase.shellQuoted(UnusedPath.after(folder))
             throw ValidationError(
                 "--patch \(Phrase.shellQuoted(folder)): already exists; choose a new folder, such as --patch \(unused)")
         }

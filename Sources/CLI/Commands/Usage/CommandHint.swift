@@ -24,7 +24,7 @@ struct CommandHint: CustomStringConvertible {
         let addresses: [String] = Array(positionals.prefix(while: Self.isAddress))
         let isLive: Bool = command == CompareCommand.self || command == WatchCommand.self
         guard !addresses.isEmpty, !isLive, Self.takes("--set", command) else { return nil }
-        let folder: String = "my-cluster"
+        let folder: String = UnusedPath.like("my-cluster")
         var rest: [String] = arguments
         for address in addresses { if let index = rest.firstIndex(of: address) { rest.remove(at: index) } }
         let servers: [String] = addresses.map { String($0.trimmingPrefix("redis://")) }

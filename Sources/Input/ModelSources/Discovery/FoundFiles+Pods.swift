@@ -21,7 +21,8 @@ extension FoundFiles {
         guard candidates.listings.winner == nil else { return }
         log.error(
             at: podTable.location, "a table of pods without CLUSTER NODES", "it does not show which pods are masters",
-            instead: "run kubectl exec POD -- redis-cli CLUSTER NODES > nodes.txt, and pass that file too")
+            instead: "run kubectl exec POD -- redis-cli CLUSTER NODES > \(UnusedPath.like("nodes.txt")), "
+                + "and pass that file too")
     }
 
     /// With manifests, returns a Pod object for each row that belongs to one of their StatefulSets.

@@ -41,6 +41,8 @@ extension ClusterOverview {
         package var withoutKeys: ShareValue?
         /// The most shards that lose all their keys in a run; nil if none does.
         @OmittedIfNil package var lostShards: Int?
+        /// The mean number of acknowledged writes that a run loses; nil if that rounds to 0.
+        @OmittedIfNil package var lostWrites: Double?
         /// True if it is a WARN only because it leaves a layout in which the loss of a worker or zone is fatal.
         @OmittedIfNil package var onlyDrifts: Bool?
         /// True if other roles could change the verdict.

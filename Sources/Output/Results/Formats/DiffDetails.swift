@@ -27,6 +27,8 @@ extension DiffResult {
             @OmittedIfNil package var brief: String?
             /// The lasting damage of an event in a few words.
             @OmittedIfNil package var harm: String?
+            /// The mean number of acknowledged writes that an event loses.
+            @OmittedIfNil package var lostWrites: Double?
             /// The p99 of an event's downtime in ms, or the longest with fewer than 100 runs.
             @OmittedIfNil package var tail: Double?
             /// True if facts that the input lacks could change the event's verdict.

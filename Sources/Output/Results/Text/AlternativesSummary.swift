@@ -94,7 +94,10 @@ extension DiffResult.Figure {
 
 extension DiffResult.Figure.Cell {
     /// Orders the results of events; higher is worse.
-    package var severity: (isDown: Int, downtime: Double) { (isDown == true ? 1 : 0, value ?? .infinity) }
+    package var severity: (damage: Int, downtime: Double) {
+        let damages: [Bool] = [(lostWrites ?? 0) >= EventEffect.notableLoss, harm != nil, isDown == true]
+        return (damages.lastIndex(of: true) ?? -1, value ?? .infinity)
+    }
 }
 
 /// The overall effect of an alternative, the worst first.

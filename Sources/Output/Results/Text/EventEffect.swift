@@ -1,3 +1,4 @@
+import Quantities
 package import Wording
 
 /// The worst effect of an event, for the headlines of `what-if` and `run`.
@@ -12,6 +13,11 @@ package struct EventEffect {
     private let recovered: Double
     private let harm: String?
     private let alwaysHangs: Bool
+    /// The mean number of acknowledged writes that are lost.
+    private let lostWrites: Double
+
+    /// Any failover can lose a few writes. From this number on, the loss matters more than the downtime.
+    package static let notableLoss: Double = 100
 
     package init(_ event: ClusterOverview.Event) {
         median = event.downtime.p50
@@ -22,6 +28,7 @@ package struct EventEffect {
         recovered = event.survived.value ?? 0
         harm = event.verdict.harm ?? (event.status == .down ? "noRecovery" : nil)
         alwaysHangs = event.ends == .never
+        lostWrites = event.lostWrites ?? 0
     }
 
     package init(_ run: RunResult) {
@@ -34,6 +41,7 @@ package struct EventEffect {
         recovered = run.probabilities.recovered.value ?? 0
         harm = run.verdict?.harm ?? (run.status == .down || (run.status == nil && recovered < 1) ? "noRecovery" : nil)
         alwaysHangs = harm == "hangs" && run.work.map { $0.takes.unended == $0.takes.count } == true
+        lostWrites = run.figures[.writesLost]?.mean ?? 0
     }
 
     /// Times below 10 s get a decimal, so that small differences show.
@@ -54,7 +62,6 @@ package struct EventEffect {
     package var predicate: String { downtime + (damage.map { ", \($0)" } ?? "") }
 
     private var downtime: String {
-        if alwaysHangs { return "never finishes" }
         guard let median else { return "stops writes \(until)\(Self.frequency(endless))" }
         if endless > 0 {
             return "stops writes \(until)\(Self.frequency(endless)), and otherwise for \(Self.time(median))"
@@ -65,19 +72,27 @@ package struct EventEffect {
 
     /// The lasting damage besides the downtime, as a clause that begins with a conjunction.
     package var damage: String? {
-        let conjunction: String = tail == 0 && !alwaysHangs ? "but" : "and"
-        if withoutKeys > 0 { return "\(conjunction) loses keys\(Self.frequency(withoutKeys))" }
-        guard endless == 0, !alwaysHangs else { return nil }
-        let clause: String? =
-            switch harm {
-            case "doesNotFit": "the servers are overloaded"
-            case "resyncFails": "a full resync never finishes"
-            case "hangs": "may never finish"
-            case "noRecovery": recovered < 0.1 ? "a server does not rejoin" : "a server may not rejoin"
-            case "tooSlow", nil: nil
-            default: "the cluster may not recover"
-            }
-        return clause.map { "\(conjunction) \($0)" }
+        let clauses: [String] = [loss, alwaysHangs ? "never finishes" : failure].compactMap(\.self)
+        return clauses.isEmpty ? nil : "\(tail == 0 ? "but" : "and") \(clauses.joined(separator: ", and "))"
+    }
+
+    private var loss: String? {
+        if withoutKeys > 0 { return "loses keys\(Self.frequency(withoutKeys))" }
+        // Lost writes are counted when a shard has a master again.
+        guard endless == 0, lostWrites.rounded() >= 1 else { return nil }
+        return "loses \(Phrase.count(Int(lostWrites.rounded()), "acknowledged write"))"
+    }
+
+    private var failure: String? {
+        guard endless == 0, withoutKeys == 0 else { return nil }
+        return switch harm {
+        case "doesNotFit": "the servers are overloaded"
+        case "resyncFails": "a full resync never finishes"
+        case "hangs": "may never finish"
+        case "noRecovery": recovered < 0.1 ? "a server does not rejoin" : "a server may not rejoin"
+        case "tooSlow", nil: nil
+        default: "the cluster may not recover"
+        }
     }
 }
 

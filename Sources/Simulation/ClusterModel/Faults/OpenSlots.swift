@@ -88,7 +88,8 @@ extension ClusterSimulation {
             guard slot.target == p, slot.isImporting, nodes[p].conf.requireFullCoverage else { return false }
             let source: PeerIndex = nodes[p].table.index(of: processes[slot.source].nodeID)
             guard nodes[p].owners[slot.part] != source else { return false }
-            return !(nodes[p].rules.demotionMovesSlots && source != noPeer && nodes[p].table.peers[Int(source)].isReplica)
+            return
+                !(nodes[p].rules.demotionMovesSlots && source != noPeer && nodes[p].table.peers[Int(source)].isReplica)
         }
     }
 

@@ -35,7 +35,8 @@ extension ClusterSimulation {
             }
             if refusing == nil || isInStartDelay(master, at: time) { refusing = (part, master) }
         }
-        return refusing.map { ($0.part, Delay(reason: refusal(by: $0.master, at: time), server: $0.master)) } ?? halfOpen
+        return refusing.map { ($0.part, Delay(reason: refusal(by: $0.master, at: time), server: $0.master)) }
+            ?? halfOpen
     }
 
     /// Nil if the master runs, and answers its clients.
