@@ -29,9 +29,9 @@ struct LeftoverCauses {
         if !skipped.isEmpty { return .skipped(skipped) }
         // No other step helps while a repair is missing, so its obstacle is the one to name.
         let repairs: [Proposal.Kind] = unused.filter { $0.traits.stage == .repair }
-        if let blocked = (unused + repairs).compactMap(search.pool.builder.obstacle).last {
-            return .unwritable(blocked)
-        }
+        if let repair = repairs.compactMap(search.pool.builder.withheld).last { return .unwritable(repair.reason) }
+        let withheld: [WithheldFix] = unused.compactMap(search.pool.builder.withheld)
+        if !withheld.isEmpty { return .withheld(withheld) }
         if goal.maxNewWorkers == 0, !Proposal.Kind.addingWorkers.isDisjoint(with: unused) { return .needsWorkers }
         return try furtherStep(among: unused, against: miss, in: check) ?? .noFix
     }

@@ -23,8 +23,10 @@ package struct Plan: Sendable {
             case skipped([Proposal.Kind])
             /// The user has ruled out new workers.
             case needsWorkers
-            /// The files can't take a fix, for this reason.
+            /// The files can't take a repair that all other steps need, for this reason.
             case unwritable(String)
+            /// These steps may help, but the files or the servers can't take them.
+            case withheld([WithheldFix])
             /// More workers would meet it, and are only offered.
             case moreWorkers(WorkerOffer)
             /// This step would meet it without harm, but costs more than a plan spends unasked, or misses something

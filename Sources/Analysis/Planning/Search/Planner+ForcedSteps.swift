@@ -7,6 +7,8 @@ extension Planner {
         package let fixes: [Proposal]
         /// The steps that the cluster has already, or can't take.
         package let refusals: [(kind: Proposal.Kind, obstacle: StepObstacle)]
+        /// Those of them that would apply if an obstacle were removed.
+        package let withheld: [WithheldFix]
     }
 
     /// The forced steps of the goal, whether or not they help.
@@ -24,6 +26,7 @@ extension Planner {
         let missing = Proposal.Kind.allCases.filter(goal.forced.subtracting(sequence.kinds).contains)
         return ForcedSteps(
             fixes: sequence.fixes,
-            refusals: missing.map { ($0, explainAbsence(of: $0, from: recipe)) })
+            refusals: missing.map { ($0, explainAbsence(of: $0, from: recipe)) },
+            withheld: missing.compactMap(pool.builder.withheld))
     }
 }

@@ -102,7 +102,7 @@ package final class Planner: Sendable {
             return .needless("the plan's other steps replace it")
         }
         if let defect = today.model.defect { return .impossible("\(defect.rawValue); repair that first") }
-        if let refusal = pool.builder.obstacle(to: kind) { return .impossible(refusal) }
+        if let fix = pool.builder.withheld(kind) { return .impossible(fix.reason) }
         let earlier: [Proposal.Kind] = Array(Proposal.Kind.allCases.prefix { $0 != kind })
         return Proposals(pool.builder.sequence(recipe.filter(earlier.contains)).layout).obstacle(to: kind)
     }

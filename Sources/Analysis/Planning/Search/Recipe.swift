@@ -88,7 +88,7 @@ final class FixBuilder: Sendable {
     private let today: ClusterState
     private let reader: any PatchReader
     private let cachedSequences = Mutex<[Recipe: FixSequence]>([:])
-    private let obstacles = Mutex<[Proposal.Kind: String]>([:])
+    private let obstacles = Mutex<[Proposal.Kind: WithheldFix]>([:])
 
     /// The kind `.connection` covers all repairs, so it can yield several fixes: at most one for each sort of repair.
     private static let mostRepairs = 8
@@ -98,8 +98,8 @@ final class FixBuilder: Sendable {
         self.reader = reader
     }
 
-    /// Why the files can't take a fix; nil if they can, or if it was not tried.
-    func obstacle(to kind: Proposal.Kind) -> String? { obstacles.withLock { $0[kind] } }
+    /// Nil if the files and the servers can take the fix, or if it was not tried.
+    func withheld(_ kind: Proposal.Kind) -> WithheldFix? { obstacles.withLock { $0[kind] } }
 
     /// Why an operator's resource can't get claims, if its servers lose nodes.conf in a restart and then can't rejoin.
     var obstacleToVitalClaims: String? {
@@ -108,13 +108,13 @@ final class FixBuilder: Sendable {
             deployment.files.contains(where: { $0.identity < .worker }),
             sequence(Recipe(kinds: [.ownClaims])).fixes.isEmpty
         else { return nil }
-        return obstacle(to: .ownClaims)
+        return withheld(.ownClaims)?.reason
     }
 
     func isPlainEdit(_ fix: Proposal) -> Bool { reader.isPlainEdit(fix.files) }
 
     /// Builds the sequence without the recipe's last kind, and appends that kind's fix. A fix that is withheld is left
-    /// out, and its reason is stored for `obstacle(to:)`, which keeps the latest one of any recipe.
+    /// out, and its reason is stored for `withheld(_:)`, which keeps the latest one of any recipe.
     func sequence(_ recipe: Recipe) -> FixSequence {
         if let sequence = cachedSequences.withLock({ $0[recipe] }) { return sequence }
         guard let lastKind = Proposal.Kind.allCases.last(where: recipe.kinds.contains) else {
@@ -153,9 +153,8 @@ final class FixBuilder: Sendable {
             }
         guard let proposal else { return nil }
         guard proposal.layout.map(strandsFiles) != true else {
-            let reason =
-                "the step \(kind.traits.id) is withheld, because it would move pods away from their hostPath files"
-            obstacles.withLock { $0[kind] = reason }
+            let reason = "pods would move away from their hostPath files"
+            obstacles.withLock { $0[kind] = WithheldFix(proposal, because: reason) }
             return nil
         }
         return ifPossible(proposal)
@@ -181,9 +180,8 @@ final class FixBuilder: Sendable {
             } else {
                 today.kubernetes?.login.obstacle(toRunning: kind.commands)
             }
-        let refusal = reason.map { "the step \(kind.traits.id) is withheld, because \($0)" }
-        guard let obstacle = refusal ?? reader.obstacle(to: fix.files + fix.filesAfterSteps) else { return fix }
-        obstacles.withLock { $0[kind] = obstacle }
+        guard let obstacle = reason ?? reader.obstacle(to: fix.files + fix.filesAfterSteps) else { return fix }
+        obstacles.withLock { $0[kind] = WithheldFix(fix, because: obstacle) }
         return nil
     }
 }

@@ -135,6 +135,12 @@ package struct PlanReport {
         summary.notes = plan.inapplicable.map {
             "--with \($0.kind.traits.id) does not apply: \($0.obstacle.reason)."
         }
+        // A screen gives the reasons of the worst leftovers only.
+        let worstStatus = (summary.left.first { $0.status == .down } ?? summary.left.first)?.status
+        let namesWithheldSteps: Bool = plan.left.contains { left in
+            if case .withheld = left.cause { left.deficit.status == worstStatus } else { false }
+        }
+        if !namesWithheldSteps, let withheldSteps { summary.notes.append(withheldSteps) }
         summary.offers = plan.offers.map(offer)
         summary.safer = plan.safer.map(offer)
         guard !plan.steps.isEmpty else { return summary }
@@ -192,6 +198,7 @@ package struct PlanReport {
             case .skipped(let kinds): "You have skipped \(ids(kinds))."
             case .needsWorkers: "You have skipped \(PlanRequest.newWorkers)."
             case .unwritable(let why): "\(why.capitalizedFirst)."
+            case .withheld: withheldSteps ?? ""
             case .moreWorkers(let offer): sentence(offer)
             case .optional(let kind): "--with \(kind.traits.id) would fix that."
             case .noFix: remedy(for: left.deficit)
@@ -199,6 +206,15 @@ package struct PlanReport {
         return .init(
             id: left.deficit.id, status: left.deficit.status, finding: deficitText.clause(left.deficit),
             reason: reason)
+    }
+
+    /// All steps that are withheld, so that one text covers them.
+    private var withheldSteps: String? {
+        WithheldFix.sentences(
+            plan.left.flatMap { left -> [WithheldFix] in
+                guard case .withheld(let fixes) = left.cause else { return [] }
+                return fixes
+            })
     }
 
     /// All steps that were left out because of one regression, so that a single sentence covers them.

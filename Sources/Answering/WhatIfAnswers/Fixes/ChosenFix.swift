@@ -68,6 +68,9 @@ package struct ChosenFix {
                 ? "\(lead): its default limit is \(limit)."
                 : "\(lead), although its slowest runs take over \(limit): \(event.result.kind.unavoidableDelay)."
         }
+        if let withheld = WithheldFix.sentences(lab.withheld) {
+            return "The likely fix can't be tried yet. \(withheld)"
+        }
         if lab.hasExcludedParts { return "No allowed step helps. Without --patch and --skip, more changes are tried." }
         if event.waitsForFault {
             return
@@ -157,6 +160,7 @@ package struct ChosenFix {
         }
         let sentences: [String?] = [
             clauses.isEmpty ? nil : "With the fix, \(clauses.joined(separator: "; ")).",
+            trial.meetsLimit && !trial.changes.buys ? nil : WithheldFix.sentences(lab.withheld),
             remainder(after: trial), wearOff(of: trial)?.sentence,
             trial.cluster.alternative.fixes.first { $0.kind == .minReplicas }?.condition,
         ]

@@ -46,6 +46,8 @@ package final class QuestionLab: FixLab {
     var required: [FixChange] = []
     /// Some candidate had a part that is not allowed.
     private(set) var hasExcludedParts: Bool = false
+    /// The steps of candidates that could not be tried.
+    private(set) var withheld: [WithheldFix] = []
     /// It has the runs of the cluster without a fix.
     private let unfixed: Assessment
     private var unfixedResults: WhatIfSide.Results?
@@ -85,6 +87,7 @@ package final class QuestionLab: FixLab {
         let fixed: WhatIfQuestion = question.applying(wanted)
         let built: AlternativeCluster? = try? alternative(for: fixed)
         if unfixed.effort.isInterrupted { throw Interrupted() }
+        withheld += built?.withheld ?? []
         guard let built, built.description.obstacle == nil else { return nil }
         let earlierSteps: [Proposal.Kind] = change?.alternative.fixes.map(\.kind) ?? []
         let effective: [FixChange] = wanted.filter { part in

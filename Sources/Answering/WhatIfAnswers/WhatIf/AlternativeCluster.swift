@@ -26,7 +26,9 @@ struct AlternativeCluster {
     /// The steps as a folder; nil if there are none.
     @Indirect private(set) var patch: PlannedPatch?
     private(set) var fixes: [Proposal] = []
-    /// The commands and YAML of those steps.
+    /// The requested steps that the files or the servers can't take.
+    private(set) var withheld: [WithheldFix] = []
+    /// The commands and YAML of `fixes`.
     private(set) var instructions: @Sendable () -> [String] = { [] }
     /// Whether the obstacle is a workload that does not fit.
     private(set) var isOverloaded: Bool = false
@@ -202,6 +204,7 @@ struct AlternativeCluster {
         let steps = try options.withDefaultRuns(to: loaded.model).study(total: nil) { effort in
             try Planner(Assessment(state, effort), goal: goal, reader: reader).forcedSteps(withPlan: question.takesPlan)
         }
+        withheld = steps.withheld
         for (kind, obstacle) in steps.refusals where !optional.contains(kind) {
             switch obstacle {
             case .needless(let reason):
