@@ -13,6 +13,8 @@ package struct ContainerVariables: Sendable, Equatable {
     package private(set) var isComplete: Bool
     /// The mount paths that have no TLS files, which scripts test for to choose their options.
     package var foldersWithoutCertificates: [String] = []
+    /// Nil for a probe or a hook, which may find any file that the container has written.
+    package var initialFiles: InitialFiles?
 
     /// The most bytes that substitution may add to a text: `a=$a$a` forty times would exhaust memory.
     private static let maxGrowthBytes = 65_536

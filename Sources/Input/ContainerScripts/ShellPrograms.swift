@@ -23,6 +23,24 @@ enum ShellPrograms {
         "kubectl", "hash", "is_boolean_yes",
     ]
 
+    /// Programs that only print.
+    private static let filters: Set<String> = [
+        "tr", "rev", "uniq", "paste", "hostname", "basename", "dirname", "expr", "id", "whoami", "base64", "nproc",
+        "df",
+        "du", "pwd", "env", "getent", "dig", "nslookup", "host", "nc", "ping", "pgrep", "pidof", "which", "type", "ip",
+        "command", "uname", "free", "ps", "sysctl", "jq", "mktemp",
+    ]
+
+    /// Whether `FileWrite.all` has all files that a call writes, apart from new temporary ones.
+    static func hasKnownWrites(_ name: String, _ arguments: [String]) -> Bool {
+        switch name {
+        case "awk": !arguments.contains { $0.hasSuffix("inplace") || $0.contains(/print[^;}]*>|system *\(/) }
+        case "find": !arguments.contains { $0.hasPrefix("-exec") || $0 == "-delete" }
+        case "sort": !arguments.contains("-o")
+        default: seldomFails(name) || reads(name) || filters.contains(name)
+        }
+    }
+
     /// Whether the program prints nothing.
     static func isSilent(_ name: String) -> Bool { silent.contains(name) || fileCommands.contains(name) }
 
@@ -136,6 +154,7 @@ enum ShellPrograms {
         case "sort" where arguments.isEmpty: return text(rows.sorted())
         case "wc" where arguments == ["-l"]: return "\(rows.count)\n"
         case "wc" where arguments == ["-w"]: return "\(ShellText.split(input).count)\n"
+        case "rev" where arguments.isEmpty: return text(rows.map { String($0.reversed()) })
         case "cut": return cutOutput(rows, arguments).map(text)
         case "awk": return awkOutput(rows, arguments).map(text)
         case "sed":

@@ -21,7 +21,7 @@ extension ShellRun {
             case .success:
                 guard branches.hasUncertainBranch else { return belowTopLevel { $0.run(arm.body) } }
                 _ = conditionally { $0.run(arm.body) }
-                branches.end(&process)
+                branches.end(&process, exits: lastBranchExits)
                 return .undecided
             case .likelySuccess, .other, .undecided:
                 branches.begin(process)
@@ -30,52 +30,21 @@ extension ShellRun {
                     $0.context.isReplicaOnly = isReplicaOnly
                     return $0.run(arm.body)
                 }
-                branches.nextBranch(&process)
+                branches.nextBranch(&process, exits: lastBranchExits)
             }
         }
         guard branches.hasUncertainBranch else { return belowTopLevel { $0.run(otherwise) } }
         _ = conditionally { $0.run(otherwise) }
-        branches.end(&process)
+        branches.end(&process, exits: lastBranchExits)
         return .undecided
-    }
-
-    /// Merges the variables of several possible branches.
-    struct BranchMerger {
-        private var initialVariables: [String: String]
-        private var branchResults: [[String: String]] = []
-
-        init(_ process: Process) { initialVariables = process.variables }
-
-        var hasUncertainBranch: Bool { !branchResults.isEmpty }
-
-        /// Saves the variables at the start of a branch, including those that its condition has set.
-        mutating func begin(_ process: Process) { initialVariables = process.variables }
-
-        /// Records the end of one branch and restores the variables for the next.
-        mutating func nextBranch(_ process: inout Process) {
-            branchResults.append(process.variables)
-            process.variables = initialVariables
-        }
-
-        /// A variable that only one branch sets keeps that value; one that branches set differently becomes unknown,
-        /// which is represented by the unexpanded `$NAME`.
-        mutating func end(_ process: inout Process) {
-            branchResults.append(process.variables)
-            var merged = initialVariables
-            for result in branchResults where result.count != initialVariables.count || result != initialVariables {
-                for (name, value) in result where value != initialVariables[name] {
-                    let hasNoConflict = merged[name] == initialVariables[name] || merged[name] == value
-                    merged[name] = hasNoConflict ? value : "$\(name)"
-                }
-            }
-            process.variables = merged
-        }
     }
 
     mutating func runCase(
         _ subject: ShellScript.Word, _ arms: [(patterns: [ShellScript.Word], body: [ShellScript.Statement])]
     ) -> ExitStatus {
+        let earlierReads = doubtfulReads
         let subject = value(of: subject.text)
+        let isDoubtful = doubtfulReads > earlierReads
         (refusals.testedVariable, refusals.hasTestedForRestart) = (nil, false)
         var branches = BranchMerger(process)
         for arm in arms {
@@ -83,17 +52,22 @@ extension ShellRun {
             var armMatches: Bool? = false
             for pattern in arm.patterns where armMatches != true {
                 let pattern = value(of: pattern.text)
-                let matches = pattern == "*" ? true : ShellPattern.matches(subject, pattern)
+                var matches: Bool? = isDoubtful ? nil : ShellPattern.matches(subject, pattern)
+                if pattern == "*" { matches = true }
                 if matches != false { armMatches = matches }
             }
             if armMatches == false { continue }
             if armMatches == true, !branches.hasUncertainBranch { return belowTopLevel { $0.run(arm.body) } }
             _ = conditionally { $0.run(arm.body) }
-            if armMatches == true { break }
-            branches.nextBranch(&process)
+            if armMatches == true {
+                branches.end(&process, exits: lastBranchExits)
+                return .undecided
+            }
+            branches.nextBranch(&process, exits: lastBranchExits)
         }
-        if branches.hasUncertainBranch { branches.end(&process) }
-        return branches.hasUncertainBranch ? .undecided : .success
+        guard branches.hasUncertainBranch else { return .success }
+        branches.end(&process, exits: false)
+        return .undecided
     }
 
     // MARK: Loops

@@ -11,6 +11,8 @@ extension ShellRun {
         var isLast = false
         /// It replaces the shell.
         var isExec = false
+        /// Its words have the value of a doubtful variable.
+        var isDoubtful = false
         /// Variables that are set for this command only.
         var variables: [(name: String, value: String)] = []
 
@@ -28,6 +30,7 @@ extension ShellRun {
     mutating func run(_ command: ShellScript.Command) -> ExitStatus {
         var call = Call(words: [], isLast: !context.isInner && command.number == process.last)
         var isDeclaration = false
+        let earlierReads = doubtfulReads
         for word in command.words {
             if call.words.isEmpty, let (name, value) = assignment(word.text) {
                 call.variables.append((name, value))
@@ -39,6 +42,7 @@ extension ShellRun {
                 isDeclaration = call.words.first.map(Self.declarations.contains) ?? false
             }
         }
+        call.isDoubtful = doubtfulReads > earlierReads
         call.redirections = command.redirections.map { expanded($0) }
         call.isSilent = command.redirections.contains(.elsewhere)
         for case .output(let file, _) in call.redirections where refuses([.file(file)], of: "a redirection") {
@@ -47,6 +51,7 @@ extension ShellRun {
         guard call.words.isEmpty else { return self.call(call) }
         // Without a program, the assignments apply to the shell itself.
         for (name, value) in call.variables { assign(name, value) }
+        if call.isDoubtful { process.doubtfulVariables.formUnion(call.variables.map(\.name)) }
         if !call.redirections.isEmpty { record(call) }
         // The exit status is that of a command substitution, if one could not be evaluated.
         return call.variables.contains { $0.value.contains("$(") } ? .other : .success
@@ -142,7 +147,9 @@ extension ShellRun {
         process.arguments = Array(call.arguments)
         process.documents = function.documents
         defer { (context, process.arguments, process.documents) = saved }
+        let earlierExits = earlyExits.count
         let exitStatus = run(function.body)
+        closeEarlyExits(after: earlierExits, from: [.function])
         if exit == .function { exit = nil }
         return exitStatus
     }
@@ -173,6 +180,8 @@ extension ShellRun {
             exit = scope
         } else if scope == .process || scope == .function {
             process.mayHaveExited = true
+            earlyExits.append(
+                EarlyExit(branches: context.branches, skipped: (commands.count + 1)..<Int.max, scope: scope))
         }
     }
 
@@ -251,16 +260,6 @@ extension ShellRun {
         return process.directory + (process.directory.hasSuffix("/") ? "" : "/") + relativePath
     }
 
-    /// Whether a file exists; nil if the manifests don't show. Files that earlier commands wrote are not considered.
-    func exists(_ word: String) -> Bool? {
-        guard ShellText.isKnown(word) else { return nil }
-        let file = ShellText.plain(path(word))
-        if script(file) != nil { return true }
-        if environment.lacksCertificate(at: file) { return false }
-        // Bitnami's charts test for this file in a directory that starts empty.
-        return BitnamiLayout.allCases.contains { $0.configuration == file } ? false : nil
-    }
-
     // MARK: Programs
 
     /// The standard input of a call.
@@ -279,22 +278,21 @@ extension ShellRun {
 
     /// Records a program that runs no other, and predicts its exit status.
     mutating func runProgram(_ call: Call) -> ExitStatus {
-        record(call)
-        captureOutput(call)
         let name = Self.name(of: call.words.first ?? "")
+        let absentFiles = name == "cat" ? call.arguments.filter { exists($0) == false }.map(ShellText.plain) : []
+        record(call, absentFiles: absentFiles)
+        captureOutput(call)
         if refusals.obstacle != nil, refuses(FileWrite.all(by: name, Array(call.arguments)), of: name) {
             return .failure
         }
         if matchesNonMasterRole(name, call) { lastConditionExcludesMaster = true }
         if name != "echo", name != "printf" { (refusals.testedVariable, refusals.hasTestedForRestart) = (nil, false) }
         switch name {
-        case "true", ":": return .success
-        case "false": return .failure
-        case "test", "[", "[[":
-            let test = ShellTest(isEmpty: { [self] in isEmpty($0) }, exists: { [self] in exists($0) })
-            let status: ExitStatus = test.exitStatus(Array(call.words))
-            if refusals.obstacle != nil { noteTest(call.words, status) }
-            return status
+        case "true", "false", "test", "[", "[[": return evaluateCondition(call)
+        case ":": return .success
+        case "cat" where !absentFiles.isEmpty:
+            refuse("cat can't read \(absentFiles[0]) (no volume provides it)", path: nil, isCertain: false)
+            return .failure
         case "redis-cli", "valkey-cli", "redis-trib.rb":
             return ClientCall(call.words, input: nil).changesCluster ? .likelySuccess : .undecided
         case _ where ShellPrograms.seldomFails(name): return .likelySuccess
@@ -303,12 +301,13 @@ extension ShellRun {
     }
 
     /// Appends the call to `commands`, with the context in which it runs.
-    mutating func record(_ call: Call) {
+    mutating func record(_ call: Call, absentFiles: [String] = []) {
         var command = Command(words: Array(call.words), redirections: call.redirections)
         if let output = context.output, command.output == nil, !call.isSilent, !context.isSilent {
             command.redirections.append(.output(file: output, appends: true))
         }
-        command.isConditional = context.isConditional
+        command.branches = context.branches
+        command.absentFiles = absentFiles
         command.mayNotRun = context.isConditional || process.mayHaveExited
         command.mustSucceed = process.exitsOnError && !context.isTested
         command.loops = context.loops

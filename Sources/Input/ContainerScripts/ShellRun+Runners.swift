@@ -83,6 +83,7 @@ extension ShellRun {
         child.arguments = arguments
         child.exported = process.exported
         child.variables = process.variables.filter { process.exported.contains($0.key) }
+        child.doubtfulVariables = process.doubtfulVariables.intersection(process.exported)
         child.directory = process.directory
         child.pod = process.pod
         child.readsUnseenScripts = process.readsUnseenScripts
@@ -93,7 +94,9 @@ extension ShellRun {
         context.isTested = false
         context.uncertain = (process: false, function: false, loop: false)
         redirectAll(call)
+        let earlierExits = earlyExits.count
         let exitStatus = run(script.statements)
+        closeEarlyExits(after: earlierExits, from: [.process, .function])
         defer { (process, context) = parentState }
         exit = nil
         return process.hasFailed ? .failure : exitStatus

@@ -156,7 +156,8 @@ extension ShellRun {
     }
 
     /// Nil if only the pod knows its value.
-    private func variable(_ name: String) -> Expansion? {
+    private mutating func variable(_ name: String) -> Expansion? {
+        if process.doubtfulVariables.contains(name) { doubtfulReads += 1 }
         switch name {
         case "@": return .list(process.arguments)
         case "*": return .text(process.arguments.joined(separator: " "))
@@ -207,6 +208,7 @@ extension ShellRun {
 
     mutating func assign(_ name: String, _ value: String) {
         process.variables[name] = value
+        process.doubtfulVariables.remove(name)
         refusals.testedVariable = nil
         if Self.settingNames.contains(name) { settings[name] = value }
         if name.hasPrefix("REDIS_") || name.hasPrefix("VALKEY_") {
@@ -354,6 +356,8 @@ extension ShellRun {
     mutating func evaluateArithmetic(_ expression: String) -> Int? {
         let text = value(of: ShellLexer.quoted(expression))
         guard ShellText.isKnown(text) else { return nil }
+        let names = process.doubtfulVariables.isEmpty ? [] : text.utf8.split { !ShellScript.isNameByte($0) }
+        doubtfulReads += names.count { process.doubtfulVariables.contains(String(decoding: $0, as: UTF8.self)) }
         var arithmetic = ShellArithmetic(text) { [process, environment] name in
             guard let value = process.variables[name] ?? environment[name] else {
                 return environment.isSet(name) ? nil : 0

@@ -7,7 +7,7 @@ import SavedText
 /// their commands are marked as conditional. Budgets bound the time and memory for any script.
 ///
 /// This file has the state and the dispatch of statements. Extensions handle simple commands (+Programs), child shells
-/// (+Runners), branches and loops (+Conditions), expansion (+Words) and failing commands (+Refusals).
+/// (+Runners), conditions and loops (+Conditions, +Branches), expansion (+Words) and failing commands (+Refusals).
 package struct ShellRun {
     /// A program invocation.
     package struct Command: Sendable {
@@ -23,8 +23,11 @@ package struct ShellRun {
         /// The program name and arguments, in `ShellText` representation.
         package var words: [String]
         var redirections: [Redirection] = []
-        /// It depends on a condition that only the pod can evaluate.
-        var isConditional = false
+        /// The enclosing branches whose conditions only the pod can evaluate, the outermost first.
+        var branches: [Int] = []
+        package var isConditional: Bool { !branches.isEmpty }
+        /// The operands of `cat` that are known not to exist.
+        var absentFiles: [String] = []
         /// It is conditional, or an earlier command may have ended the script.
         package var mayNotRun = false
         /// Its failure ends the script (`set -e`), unless its output is piped.
@@ -89,6 +92,8 @@ package struct ShellRun {
         var documents: [ShellScript.HereDocument] = []
         var arguments: [String] = []
         var variables: [String: String] = [:]
+        /// The variables that have their value only if some branch has run, so that a test of them is undecided.
+        var doubtfulVariables: Set<String> = []
         /// The variables that child programs see.
         var exported: Set<String> = []
         var functions: [String: (body: ShellScript.Statement, documents: [ShellScript.HereDocument])] = [:]
@@ -108,7 +113,8 @@ package struct ShellRun {
 
     /// The constructs that enclose the statement being traced.
     struct Context {
-        var isConditional = false
+        var branches: [Int] = []
+        var isConditional: Bool { !branches.isEmpty }
         /// Whether an unknown condition was entered since the process, the function or the loop began.
         /// `leave` uses this instead of `isConditional`: a `return` can be certain within a call that is not.
         var uncertain: (process: Bool, function: Bool, loop: Bool) = (false, false, false)
@@ -173,7 +179,13 @@ package struct ShellRun {
     /// A program such as gosu runs a command as another user.
     var switchesUser = false
     /// Some statements may or may not run in the pod.
-    var hasUndecidedBranch = false
+    var hasUndecidedBranch: Bool { branchCount > 0 }
+    var branchCount = 0
+    var earlyExits: [EarlyExit] = []
+    /// The last of those branches has ended the process.
+    var lastBranchExits = false
+    /// The number of times that a doubtful variable was expanded.
+    var doubtfulReads = 0
     var process = Process()
     var context = Context()
     /// Set while `exit`, `return`, `break` or `continue` skips the rest of its scope.
@@ -274,7 +286,8 @@ package struct ShellRun {
             return .success
         case .redirected(let inner, let redirections): return redirect(inner, redirections)
         case .arithmetic(let text):
-            guard let value = evaluateArithmetic(text) else { return .undecided }
+            let earlierReads = doubtfulReads
+            guard let value = evaluateArithmetic(text), doubtfulReads == earlierReads else { return .undecided }
             return value == 0 ? .failure : .success
         }
     }
@@ -298,21 +311,12 @@ package struct ShellRun {
         let saved = (process, context)
         context = inner(context)
         context.uncertain.process = false
+        let earlierExits = earlyExits.count
         defer {
+            closeEarlyExits(after: earlierExits, from: [.process, .function])
             (process, context) = saved
             exit = nil
         }
-        return body(&self)
-    }
-
-    /// Runs statements that may or may not run in the pod.
-    mutating func conditionally(_ body: (inout Self) -> ExitStatus) -> ExitStatus {
-        let saved = context
-        hasUndecidedBranch = true
-        context.isConditional = true
-        context.mayBeUnused = context.mayBeUnused || !refusals.hasTestedForRestart
-        context.uncertain = (process: true, function: true, loop: true)
-        defer { context = saved }
         return body(&self)
     }
 

@@ -32,6 +32,7 @@ struct ShellTest {
             case "-z": return isEmpty(last)
             case "-n": return isEmpty(last).map { !$0 }
             case "-e", "-f", "-r": return exists(last)
+            case "-d", "-s", "-x", "-w", "-L", "-h": return exists(last) == false ? false : nil
             default: return nil
             }
         case 3: return compare(first, words[words.startIndex + 1], last, isExtended)

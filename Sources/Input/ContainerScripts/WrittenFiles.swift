@@ -127,8 +127,9 @@ package struct WrittenFiles {
     private func concatenation(_ call: Call) -> WrittenFile? {
         if call.arguments.isEmpty || call.arguments == ["-"] { return call.input }
         guard call.files.count == call.arguments.count else { return nil }
-        var combined = content(of: call.files[0])
-        for path in call.files.dropFirst() {
+        let paths = call.files.filter { !call.command.absentFiles.contains($0) }
+        var combined = paths.first.map(content(of:)) ?? WrittenFile(lines: [])
+        for path in paths.dropFirst() {
             guard let text = inliningOriginal(content(of: path)) else { return nil }
             combined.append(text)
         }

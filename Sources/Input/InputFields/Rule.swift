@@ -12,7 +12,7 @@ package enum Rule: String, Sendable, CaseIterable {
     case maxmemoryAboveLimit, misdirectedHook, missingClaims, missingObject, missingProgram, missingStorageClass
     case mixedRestart, mixedVersions, movedCluster, movedFiles, movingTag, nfsServerOnNode, noBudget, noFailover
     case noHandover, noReadinessProbe, noSpareReplica, noSuccessorElsewhere, notUnderstood, nothingKept
-    case oldOwnAddress
+    case oldOwnAddress, proxiedAddresses, reachableCluster
     case oneAnnouncedAddress, oneDataset, oneFileForAll, oneServerForAll, operatorRemark, operatorStorage
     case orderedReady, otherVersion, pendingPod, placementsNotTried, podsNotRunning, protectedMode, readOnlyEdit
     case refusedConfiguration, refusedDirective, refusedReplicas, refusedWrites, rejoinedWithoutIdentity

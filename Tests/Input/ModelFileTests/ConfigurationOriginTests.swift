@@ -24,7 +24,7 @@ struct ConfigurationOriginTests {
     @Test(arguments: [
         "redis-server, --cluster-enabled, 'yes'", "redis-server, /conf/redis.conf, --requirepass, $(PASSWORD)",
         script("echo cluster-announce-ip $(hostname -i) >> /tmp/r.conf"),
-        script("if [ -f /tls ]; then echo tls-cluster yes >> /tmp/r.conf; fi"),
+        script("if [ -f /data/tls ]; then echo tls-cluster yes >> /tmp/r.conf; fi"),
     ])
     func visibleConfigurationIsKnown(_ command: String) throws {
         let loaded = try manifests(command).read()
@@ -37,7 +37,7 @@ struct ConfigurationOriginTests {
         "redis-server, /conf/redis.conf, --cluster-node-timeout, $(TIMEOUT)",
         "sh, -c, 'exec redis-server /conf/redis.conf $MORE'",
         "sh, -c, 'exec redis-server /conf/redis.conf --loglevel notice $MORE'", script("tune /tmp/r.conf"),
-        script("if [ -f /dr ]; then echo cluster-replica-no-failover yes >> /tmp/r.conf; fi"),
+        script("if [ -f /data/dr ]; then echo cluster-replica-no-failover yes >> /tmp/r.conf; fi"),
     ])
     func unreadConfigurationIsUnknown(_ command: String) throws {
         let loaded = try manifests(command).read()

@@ -132,6 +132,37 @@ struct CreationTests {
         #expect(isWarned == (expected.count == 5))
     }
 
+    private static let attachment =
+        "for i in 3 4 5; do redis-cli -h redis-$i cluster replicate $(redis-cli -h redis-0 cluster myid); done"
+    private static let whole = "\(create) \(all) --cluster-replicas 1"
+    private static let isFormed = "redis-cli -h redis-0 cluster info | grep -q state:ok"
+
+    @Test(
+        "A new cluster skips the branch for pods that join later",
+        arguments: [
+            "if \(isFormed); then \(attachment); exit 0; fi\n\(whole)",
+            "if ! \(isFormed); then \(whole); else \(attachment); fi",
+            "if ! \(isFormed); then \(whole); exit 0; fi\n\(attachment)",
+            "run() { \(isFormed) || { \(whole); return; }; \(attachment); }\nrun",
+            "P=\nif \(isFormed); then P=redis-0; fi\nif [ -n \"$P\" ]; then \(attachment); exit; fi\n\(whole)",
+            "OLD=false; \(isFormed) && OLD=true\nif $OLD; then \(attachment); exit; fi\n\(whole)",
+            "N=0; \(isFormed) && N=1; M=$N\ncase $M in 0) \(whole);; *) \(attachment);; esac",
+            "\(whole)\nif [ $(redis-cli -h redis-3 cluster nodes | wc -l) = 1 ]; then \(attachment); fi",
+            // Masters with slots refuse the command.
+            "\(whole)\nredis-cli -h redis-1 cluster replicate $(redis-cli -h redis-0 cluster myid)",
+            // The script asks redis-0 for the list, and picks any master from it.
+            "\(whole)\nredis-cli -h redis-3 cluster replicate $(redis-cli -h redis-0 cluster nodes | awk /master/)",
+        ])
+    func laterPods(script: String) throws { #expect(try pairs(load(job(script))) == Self.inOrder) }
+
+    @Test(arguments: [
+        "\(whole)\n\(attachment)", "if ! \(isFormed); then \(whole); \(attachment); fi",
+        "first() { \(isFormed) || { \(whole); return; }; }\nfirst\n\(attachment)",
+    ])
+    func replicasThatFollowTheCreationMove(script: String) throws {
+        #expect(try pairs(load(job(script))) == ["1", "2", "3>0", "4>0", "5>0"])
+    }
+
     /// Six pods, of which every second one is a master.
     @Test func mastersByName() throws {
         let loaded = try load(

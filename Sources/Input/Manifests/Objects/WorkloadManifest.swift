@@ -30,8 +30,22 @@ enum WorkloadManifest {
             }
             spec.finish()
         }
+        refuseMisplacedClaims(in: object)
         object.skip("status")
         return set
+    }
+
+    /// Claim templates that are indented too little or too much would leave the pods without their volumes.
+    private static func refuseMisplacedClaims(in object: ManifestFields) {
+        let template: YAMLNode? = object.node["spec"]?["template"]
+        let parents: [YAMLNode?] = [object.node, template, template?["spec"]]
+        let containers: [YAMLNode] = template?["spec"]?["containers"]?.elements ?? []
+        for entry in (parents + containers).flatMap({ $0?.entries ?? [] }) where entry.key == "volumeClaimTemplates" {
+            object.notes.log.error(
+                at: entry.keyLocation, "volumeClaimTemplates is not directly under the StatefulSet's spec",
+                "Kubernetes has no such field here, so the pods would get no volumes",
+                instead: "indent it like replicas and template")
+        }
     }
 
     private static func readUpdateStrategy(_ fields: ManifestFields, into set: inout StatefulSet) {

@@ -41,7 +41,7 @@ struct RedisClusterObjects {
         let objects =
             objects(of: "leader", leader, count: leaders) + objects(of: "follower", follower, count: followers)
         warnOfIgnoredFields()
-        spec.skip("podSecurityContext", "serviceAccountName")
+        spec.skip("serviceAccountName")
         kubernetesConfig?.skip("imagePullSecrets", "persistentVolumeClaimRetentionPolicy", "ignoreAnnotations")
         for fields in [kubernetesConfig, leader, follower] { fields?.finishResource() }
         return objects

@@ -175,7 +175,6 @@ struct RedisClusterPod {
             }
             config.finishResource()
         }
-        role?.skip("securityContext")
         let copiedKeys = [
             "affinity", "nodeSelector", "tolerations", "topologySpreadConstraints", "terminationGracePeriodSeconds",
         ]
@@ -183,6 +182,7 @@ struct RedisClusterPod {
             ("containers", .list([server(name, role, mounts: mounts), exporter] + sidecars)),
             ("initContainers", [initContainer(name)]), ("volumes", .list(volumes)),
             ("hostNetwork", .copied(cluster.value("hostNetwork"))),
+            ("securityContext", .copied(cluster.value("podSecurityContext"))),
         ]
         return .mapping(generated + copiedKeys.map { (key: $0, value: .copied(role?.value($0))) })
     }
@@ -200,6 +200,7 @@ struct RedisClusterPod {
             "ports": hostPort == nil ? .absent : ports, "lifecycle": lifecycle,
             "readinessProbe": probe(role?.value("readinessProbe")),
             "livenessProbe": probe(role?.value("livenessProbe")),
+            "securityContext": .copied(role?.value("securityContext")),
         ]
     }
 
@@ -248,7 +249,7 @@ struct RedisClusterPod {
     /// enableRedisMonitoring.
     private var exporter: YAMLDraft {
         guard let exporter = cluster.child("redisExporter"), exporter.boolean("enabled") else { return .absent }
-        return Self.container("redis-exporter", exporter, fields: ["image", "resources"])
+        return Self.container("redis-exporter", exporter, fields: ["image", "resources", "securityContext"])
     }
 
     private var sidecars: [YAMLDraft] {
@@ -261,7 +262,7 @@ struct RedisClusterPod {
     private func initContainer(_ name: String) -> YAMLDraft {
         guard let fields = cluster.child("initContainer"), fields.boolean("enabled") else { return .absent }
         return Self.container(
-            "init\(name)", fields, fields: ["image", "resources", "command", "args", "env"],
+            "init\(name)", fields, fields: ["image", "resources", "command", "args", "env", "securityContext"],
             mounts: dataClaim == nil ? nil : [.mount(name, at: "/data")])
     }
 

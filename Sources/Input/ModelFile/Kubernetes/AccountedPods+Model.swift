@@ -21,6 +21,7 @@ extension AccountedPods {
                 "environment.yaml", "there is none; rehearse check \(directory.path) --starter prints a starter file")
         }
         allNotes += notes
+        allNotes.findings += NeighbouringClusters(of: pods[0], in: deployment).findings
         var structure: ServerFactsReader.Structure = structure
         structure.setsInRollout = setsInRollout
         return ModelDraft(

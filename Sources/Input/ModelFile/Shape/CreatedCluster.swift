@@ -35,6 +35,7 @@ struct CreatedCluster {
             guard let existing = Members(before: creation, names) else { return nil }
             members = existing
         }
+        let created: Members = creations.isEmpty ? Members() : members
         for step in creation.steps {
             switch step {
             case .create: continue
@@ -51,13 +52,11 @@ struct CreatedCluster {
                 } else {
                     members.add(seat, following: nil)
                 }
-            case .replicate(let server, let id):
+            case .replicate(let server, let id, let isCertain):
                 if members.isEmpty { for seat in names.seats { members.add(seat, following: nil) } }
-                guard let replica = names.seats(in: server).first.flatMap({ members[$0] }),
-                    let master = names.seat(ofID: id).flatMap({ members[$0] })
-                else { continue }
-                isSingleCommand = false
-                members.attach(replica, to: master)
+                guard let seat = names.seats(in: server).first else { continue }
+                let master: Int? = names.seat(ofID: id).flatMap { members[$0] }
+                if members.replicate(seat, master, isCertain: isCertain, created: created) { isSingleCommand = false }
             }
         }
         // CLUSTER REPLICATE alone shows no roles if its pods are known only at run time.
@@ -67,6 +66,9 @@ struct CreatedCluster {
         unmatched = names.seats.filter { members[$0] == nil }
         for seat in unmatched { members.add(seat, following: members.masterWithFewestReplicas(from: nil)) }
         (order, shape) = members.result
+        // Without a creation, commands for pods that join later would seem to put all pods into one or two shards.
+        let hasOptionalStep = creation.steps.contains { if case .replicate(_, _, false) = $0 { true } else { false } }
+        if creations.isEmpty, hasOptionalStep, shape.masters < 3 { return nil }
     }
 }
 
@@ -101,6 +103,29 @@ private struct Members {
         if let before = masters[replica] { replicaCounts[before] -= 1 }
         masters[replica] = master
         replicaCounts[master] += 1
+    }
+
+    /// Applies CLUSTER REPLICATE; false if it changes nothing in a new cluster.
+    ///
+    /// - Parameters:
+    ///   - master: nil if the script chooses it at run time.
+    ///   - created: the cluster as `--cluster create` has left it.
+    mutating func replicate(_ seat: PodRoster.Seat, _ master: Int?, isCertain: Bool, created: Members) -> Bool {
+        // A master with slots refuses the command.
+        if let index = created[seat], created.masters[index] == nil || !isCertain || master == nil { return false }
+        let createdMasters: [Int] = created.masters.indices.filter { created.masters[$0] == nil }
+        guard let master = master ?? createdMasters.min(by: { replicaCounts[$0] < replicaCounts[$1] }) else {
+            return false
+        }
+        if let replica = self[seat] {
+            // A script that runs in each pod, or again, has the same command several times.
+            if masters[replica] != nil, !isCertain { return false }
+            attach(replica, to: master)
+        } else {
+            guard !created.isEmpty, masters[master] == nil else { return false }
+            add(seat, following: master)
+        }
+        return true
     }
 
     /// The first master with the fewest replicas, starting with the server that was queried
@@ -187,10 +212,14 @@ struct PodNames {
 
     /// The pod whose id a command looks up: `$(redis-cli -h cache-0 cluster myid)`, or a search in CLUSTER NODES.
     func seat(ofID text: String) -> PodRoster.Seat? {
-        let namedSeats = seats(in: text)
-        // The first pod in the text is the one that is queried, and the last is the one that is searched for.
-        let asksForOwnID = text.contains("myid") || text.contains("myself") || text.contains("MYID")
-        return asksForOwnID ? namedSeats.first : namedSeats.last
+        let text = ShellText.plain(text)
+        let skipsOwnLine = text.contains(/(-v\w* |! ?\/)[^ ]*myself/)
+        if text.contains("myid") || text.contains("MYID") || (text.contains("myself") && !skipsOwnLine) {
+            return seats(in: text).first
+        }
+        // The pod that is asked for its list need not be the one that the script picks from it.
+        let search = text.firstRange(of: /(?i)cluster nodes/).map { String(text[$0.upperBound...]) } ?? text
+        return seats(in: search).last
     }
 
     /// The pods that `create` is given; all of them in order if the hosts are known only at run time. Nil for other

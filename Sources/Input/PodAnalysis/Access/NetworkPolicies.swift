@@ -104,6 +104,21 @@ package struct NetworkPolicies {
         return notes
     }
 
+    /// Whether the policies keep other pods and the servers from opening connections to each other on a port.
+    ///
+    /// - Parameter theirPolicies: the policies of the other pods' namespace.
+    func separates(from others: Labels, under theirPolicies: NetworkPolicies, port: Int) -> Bool {
+        func isClosed(from client: (Labels, NetworkPolicies), to server: (Labels, NetworkPolicies)) -> Bool {
+            server.1.reachability(.ingress, of: server.0, peer: client.0, in: client.1.namespace, port: port) == .closed
+                || client.1.reachability(.egress, of: client.0, peer: server.0, in: server.1.namespace, port: port)
+                    == .closed
+        }
+        return deployment.serverLabels.allSatisfy { server in
+            isClosed(from: (server, self), to: (others, theirPolicies))
+                && isClosed(from: (others, theirPolicies), to: (server, self))
+        }
+    }
+
     /// A policy that keeps the servers from DNS.
     package var blockingDNS: ListedObject? {
         guard !policies.isEmpty else { return nil }

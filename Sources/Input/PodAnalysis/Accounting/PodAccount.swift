@@ -22,12 +22,6 @@ package struct PodAccount {
         (["kube-rbac-proxy"], "it only serves metrics"), (["pause"], "it does nothing"),
     ]
 
-    /// The labels and annotations with which a webhook adds a proxy to each pod, in one list for each mesh.
-    private static let meshInjectionKeys: [[String]] = [
-        ["sidecar.istio.io/inject", "istio-injection", "istio.io/rev"], ["istio.io/dataplane-mode"],
-        ["linkerd.io/inject"], ["consul.hashicorp.com/connect-inject"], ["kuma.io/sidecar-injection"],
-    ]
-
     /// Commands that form a cluster, and do nothing to one that exists.
     private static let formingCommands: Set<String> = [
         "cluster|meet", "cluster|addslots", "cluster|addslotsrange", "cluster|set-config-epoch", "cluster|replicate",
@@ -41,7 +35,7 @@ package struct PodAccount {
         readBind()
         readInitContainers()
         readSidecars()
-        readMeshInjection()
+        notes += ServiceMesh(pods).notes
         readPostStart()
         if let call = pods.start.clientCalls.first(where: { !Self.isHarmless($0) }) {
             notes.doubt(
@@ -56,34 +50,11 @@ package struct PodAccount {
                 "script/start",
                 "the image creates a new, empty cluster if all pods lose nodes.conf, which is not modelled",
                 of: object, at: pods.commandLocation, affecting: .restarts)
-        } else if pods.bitnami == nil, let action = possibleRepair {
+        } else if let action = NodesConfEdits(pods).unknownRepair {
             notes.doubt(
                 "script/start", "the start script \(action), which is not modelled", of: object,
                 at: pods.commandLocation, affecting: .restarts)
         }
-    }
-
-    /// A step of the start scripts that may reconnect the servers without redis-cli.
-    private var possibleRepair: String? {
-        let containers: [Container] = ([pods.container] + pods.set.template.spec.initContainers).filter {
-            !$0.command.isEmpty
-        }
-        for command in containers.flatMap({ pods.trace($0.command + $0.arguments, in: $0).commands }) {
-            let words: [String] = command.words.map(ShellText.plain)
-            if command.name == "sed", words.contains(where: { $0.hasPrefix("-i") }),
-                words.last?.hasSuffix("nodes.conf") == true, !words.contains(where: { $0.contains("myself") })
-            {
-                return "edits nodes.conf"
-            }
-            if command.isInBackground, !command.isIgnorable, !words.contains(where: ServerStart.isServer),
-                let script = words.prefix(2).first(where: {
-                    [".sh", ".py", ".rb", ".js"].contains(where: $0.hasSuffix)
-                })
-            {
-                return "runs \(YAMLNode.shortened(script)) in the background"
-            }
-        }
-        return nil
     }
 
     private var object: String { pods.set.reference }
@@ -229,20 +200,5 @@ package struct PodAccount {
                 let isBrief: Bool = command.clientCall != nil || command.isIgnorable || command.name == "sleep"
                 return isBrief && command.loops == 0 && !ServerStartReader.keepsRunning(command)
             }
-    }
-
-    private mutating func readMeshInjection() {
-        let namespace = pods.finder.manifests.sources.last { $0.kind == "Namespace" && $0.name == pods.set.namespace }
-        // The pod's own choice overrides that of its namespace.
-        let resource = pods.operatorKind == .redisCluster ? pods.finder.manifests.operatorResources.first?.node : nil
-        let entries = [template, resource, namespace?.node].flatMap { node in
-            ["labels", "annotations"].flatMap { node?["metadata"]?[$0]?.entries ?? [] }
-        }
-        let choices = Self.meshInjectionKeys.compactMap { keys in entries.first { keys.contains($0.key) } }
-        guard let entry = choices.first(where: { !["false", "disabled", "none"].contains($0.value.text) })
-        else { return }
-        notes.doubt(
-            "mesh", "\(entry.key) puts a proxy between the servers, which is not modelled", of: object,
-            at: entry.keyLocation)
     }
 }

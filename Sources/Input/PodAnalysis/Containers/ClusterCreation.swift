@@ -12,8 +12,9 @@ package struct ClusterCreation {
         case create(hosts: [String], replicas: Int)
         /// `--cluster add-node`; `existing` is a server of the cluster.
         case add(server: String, existing: String, isReplica: Bool, master: String?)
-        /// `CLUSTER REPLICATE`
-        case replicate(server: String, master: String)
+        /// `CLUSTER REPLICATE`. It is not certain if it is in a branch that a new cluster may skip, such as one for pods
+        /// that are added later.
+        case replicate(server: String, master: String, isCertain: Bool = true)
 
         package var isCreation: Bool { if case .create = self { true } else { false } }
     }
@@ -33,6 +34,7 @@ package struct ClusterCreation {
     /// The replicas per master that a variable of Bitnami's images states.
     package private(set) var statedReplicas: Int?
 
+    private static let maxComparedCreations = 8
     private static let replicaCountVariables = ["REDIS_CLUSTER_REPLICAS", "VALKEY_CLUSTER_REPLICAS"]
     private static let scriptKeywords = ["--cluster", "redis-trib", "replicate", "REPLICATE"] + replicaCountVariables
 
@@ -98,7 +100,14 @@ package struct ClusterCreation {
     private static func creation(by scripts: [ManifestScripts.Script]) -> ClusterCreation? {
         var combined: ClusterCreation?
         for script in scripts {
-            let steps = script.run.commands.compactMap { step(of: $0, in: script.run) }
+            let creations = script.run.commands.filter { $0.clientCall?.clusterArguments.first == "create" }
+            let steps = script.run.commands.compactMap { command in
+                let followsCreation = creations.prefix(maxComparedCreations).contains {
+                    script.run.runs(command, after: $0)
+                }
+                return step(
+                    of: command, in: script.run, isCertain: creations.isEmpty ? !command.mayNotRun : followsCreation)
+            }
             guard let firstStep = steps.first else { continue }
             // Scripts that nothing runs are not combined: the first one counts.
             if combined?.isUnused == true { break }
@@ -114,7 +123,8 @@ package struct ClusterCreation {
         // Creation comes first, because a Job that adds replicas may be listed before the one that creates the cluster.
         let laterSteps = creation.steps.filter { !$0.isCreation }
         creation.steps = creation.steps.filter(\.isCreation) + laterSteps
-        if let lastStep = laterSteps.last, !creation.isUnused { creation.source = name(of: lastStep) }
+        let createsReplicas = creation.steps.contains { if case .create(_, 1...) = $0 { true } else { false } }
+        if let lastStep = laterSteps.last, !creation.isUnused, !createsReplicas { creation.source = name(of: lastStep) }
         return creation
     }
 
@@ -127,7 +137,7 @@ package struct ClusterCreation {
         }
     }
 
-    private static func step(of command: ShellRun.Command, in run: ShellRun) -> Step? {
+    private static func step(of command: ShellRun.Command, in run: ShellRun, isCertain: Bool) -> Step? {
         guard ClientCall.names.contains(command.name) else { return nil }
         let call = ClientCall(command.words[...], input: command.input)
         let podName = command.pod ?? run.hostname ?? ""
@@ -149,7 +159,8 @@ package struct ClusterCreation {
             }
             guard let replicate, replicate.count > 2 else { return nil }
             let isLocal = call.host.map { $0.hasPrefix("127.") || $0 == "localhost" } ?? true
-            return .replicate(server: isLocal ? podName : resolvingSelf(call.host ?? podName), master: replicate[2])
+            let server = isLocal ? podName : resolvingSelf(call.host ?? podName)
+            return .replicate(server: server, master: replicate[2], isCertain: isCertain)
         default: return nil
         }
     }

@@ -48,6 +48,34 @@ extension RedisSetFinder {
         ) { configMap($0, namespace) }
     }
 
+    /// The variables of the container's own command, with the files that it finds.
+    func startVariables(of container: Container, in set: StatefulSet) -> ContainerVariables {
+        var variables: ContainerVariables = variables(of: container, set.namespace)
+        let mounts: [InitialFiles.Mount] = container.mounts.map { mount in
+            InitialFiles.Mount(path: mount.path, files: mount.subPath == nil ? files(in: mount, of: set) : nil)
+        }
+        // Such an annotation makes a webhook mount further volumes.
+        let annotations: [YAMLNode.Entry] = template(of: set)?["metadata"]?["annotations"]?.entries ?? []
+        let isInjected: Bool = annotations.contains { $0.key.contains("inject") && $0.value.text != "false" }
+        let isStock: Bool = container.hasOfficialImage || container.hasBaseImage
+        variables.initialFiles = InitialFiles(mounts: mounts, hasStockImage: isStock && !isInjected)
+        return variables
+    }
+
+    /// The files of a ConfigMap or Secret volume; nil for another kind, or if the input does not show all of them.
+    private func files(in mount: VolumeMount, of set: StatefulSet) -> [String]? {
+        let volume = podSpec(of: set)?["volumes"]?.elements?.first { $0["name"]?.text == mount.volume }
+        guard volume?["projected"] == nil, let map = maps(behind: mount, of: set).first,
+            (volume?["configMap"] ?? volume?["secret"])?["items"] == nil
+        else { return nil }
+        if map.isSecret { return secrets.keys(of: map.name, set.namespace)?.keys.sorted() }
+        // An import keeps only some of a ConfigMap's keys.
+        guard let object = manifests.source("ConfigMap", set.namespace, map.name)?.node,
+            object["metadata"]?["uid"] == nil
+        else { return nil }
+        return ["data", "binaryData"].flatMap { object[$0]?.entries ?? [] }.map(\.key)
+    }
+
     /// The container's variables whose values come from Secrets.
     func hiddenVariables(of container: Container, _ namespace: String) -> HiddenVariables {
         HiddenVariables(node(of: container, namespace), secrets, namespace)
@@ -120,7 +148,7 @@ extension RedisSetFinder {
         var emptyVolumes = Set(volumes.filter { $0["emptyDir"] != nil }.compactMap { $0["name"]?.text })
         func run(_ container: Container) -> ServerStart {
             var reader = ServerStartReader(
-                image: container.image, variables: variables(of: container, set.namespace)
+                image: container.image, variables: startVariables(of: container, in: set)
             ) { script(at: $0, in: container, of: set) }
             reader.files = files
             reader.identity = { Self.identity(of: $0, in: container) }

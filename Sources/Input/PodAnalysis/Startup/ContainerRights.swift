@@ -24,7 +24,6 @@ struct ContainerRights {
             "/var/cache", "/var/lib", "/var/log", "/var/run",
         ]
     private static let worldWritableDirectories = ["/tmp", "/var/tmp"]
-    private static let rootImages = ["busybox", "alpine", "debian", "ubuntu", "bash"]
     /// Parts of the names of images that state a numeric user other than root.
     private static let nonRootImages = ["bitnami", "opstree/", "exporter", "chainguard/", "nonroot"]
 
@@ -40,9 +39,7 @@ struct ContainerRights {
         if hasLeftRoot { return false }
         if let user = setting("runAsUser") { return user == "0" }
         if isOnOpenShift || Self.nonRootImages.contains(where: container.image.contains) { return false }
-        let startsAsRoot =
-            container.hasOfficialImage || Self.rootImages.contains(where: ImageName(container.image).isLibraryImage)
-        return startsAsRoot ? true : nil
+        return container.hasOfficialImage || container.hasBaseImage ? true : nil
     }
 
     func drops(_ capability: String) -> Bool {
@@ -140,6 +137,11 @@ struct ContainerRights {
 
 extension Container {
     package var hasOfficialImage: Bool { ImageName(image).isOfficial }
+
+    /// The image is a plain Linux distribution.
+    var hasBaseImage: Bool {
+        ["busybox", "alpine", "debian", "ubuntu", "bash"].contains(where: ImageName(image).isLibraryImage)
+    }
 }
 
 extension String {

@@ -81,7 +81,7 @@ package struct ServerStartup {
         let set = pods.set
         report(rights.creation, at: rights.node.location)
         let outcome = ScriptOutcome(
-            of: container, variables: finder.variables(of: container, set.namespace),
+            of: container, variables: finder.startVariables(of: container, in: set),
             script: { finder.script(at: $0, in: container, of: set) }, obstacle: rights.obstacle)
         commands += outcome.commands
         if let fatal = outcome.fatal {
@@ -137,6 +137,7 @@ package struct ServerStartup {
                 at: initialRights.node.location)
         }
         let paths = ServerPaths(of: pods.container, pods.set, pods.conf.conf)
+        if paths.identityMount == nil { checkOperatorsFolder(of: paths.identity, initialRights) }
         checkWrittenFiles(paths, serverRights)
         checkReadFiles(serverRights)
         if let mount = paths.identityMount { checkOwner(of: mount, initialRights) }
@@ -203,17 +204,48 @@ package struct ServerStartup {
         }
     }
 
-    /// A non-root server can't write to a new disk, unless fsGroup, OpenShift or a script changes its permissions.
+    /// redis-operator keeps nodes.conf in /node-conf, and mounts a volume there only with `nodeConfVolume`. Its own
+    /// image has had that folder since September 2023, for user 1000 and group 0.
+    private mutating func checkOperatorsFolder(of path: String, _ container: ContainerRights) {
+        guard pods.operatorKind == .redisCluster, path.isPath(within: "/node-conf") else { return }
+        func refusal(_ reason: String) -> AccessResult {
+            .fails(
+                "the server can't write nodes.conf, because \(reason)",
+                advice:
+                    "set storage.nodeConfVolume: true, with a nodeConfVolumeClaimTemplate and podSecurityContext.fsGroup"
+            )
+        }
+        let image: String = pods.container.image
+        let user: String = container.setting("runAsUser") ?? "1000"
+        let lacksFolder: AccessResult = refusal("the image has no /node-conf and storage.nodeConfVolume is off")
+        if pods.hasOfficialImage || (user != "0" && image.hasSuffix(":v7.0.12")) {
+            report(lacksFolder, at: pods.location)
+        } else if user != "0", [":v7.0.11", ":v6.2.13"].contains(where: image.hasSuffix) {
+            // These tags may have been built before or after the image began to use the folder.
+            report(lacksFolder.withoutCertainty, at: pods.location)
+        } else if !["0", "1000"].contains(user), container.setting("runAsGroup") ?? "0" != "0" {
+            let result: AccessResult = refusal("/node-conf belongs to user 1000 and storage.nodeConfVolume is off")
+            report(result.withoutCertainty, at: pods.location)
+        }
+    }
+
+    /// A server that is not root can't write to a new disk or host directory, unless fsGroup, OpenShift or a script
+    /// changes its permissions. The kubelet applies no fsGroup to a hostPath.
     private mutating func checkOwner(of mount: VolumeMount, _ container: ContainerRights) {
-        guard (container.setting("runAsUser") ?? "0") != "0", container.setting("fsGroup") == nil,
-            !container.isOnOpenShift, !commands.contains(where: { ["chown", "chmod"].contains($0.name) }),
-            let storage = VolumeLookup(set: pods.set, objects: pods.finder.manifests.objects).storageClass(
-                mount.volume),
+        guard container.isRoot == false, !container.isOnOpenShift,
+            !commands.contains(where: { ["chown", "chmod"].contains($0.name) })
+        else { return }
+        let location: InputLocation = container.node.location
+        let volume = container.pod["volumes"]?.elements?.first { $0["name"]?.text == mount.volume }
+        if volume?["hostPath"]?["type"]?.text == "DirectoryOrCreate" {
+            return report(.unknown("only root may write nodes.conf in a new hostPath directory"), at: location)
+        }
+        let lookup = VolumeLookup(set: pods.set, objects: pods.finder.manifests.objects)
+        guard container.setting("fsGroup") == nil, let storage = lookup.storageClass(mount.volume),
             // Keep "openebs" from matching "ebs".
             Self.diskDrivers.contains(where: storage.provisioner.replacing("openebs", with: "").contains)
         else { return }
-        report(
-            .unknown("a new disk belongs to root, and the pod has runAsUser without fsGroup"),
-            at: container.node.location)
+        let user: String = container.setting("runAsUser") == nil ? "a user other than root" : "runAsUser"
+        report(.unknown("a new disk belongs to root, and the pod has \(user) without fsGroup"), at: location)
     }
 }

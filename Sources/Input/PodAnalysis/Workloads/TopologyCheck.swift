@@ -54,13 +54,17 @@ extension RedisSetFinder {
     ///
     /// - Parameter count: the number of pods that could form a cluster with its pods.
     func isOutsideCluster(_ set: StatefulSet, among count: Int) -> Bool {
-        guard let container = Self.container(of: set) else { return false }
-        // This is a trial reading, so its errors go to a log that is discarded.
+        trialReading(of: set, among: count)?.conf.conf.clusterEnabled == false
+    }
+
+    /// Reads the configuration of a StatefulSet that is not the subject, and discards its errors.
+    func trialReading(of set: StatefulSet, among count: Int) -> PodConfigurationReader? {
+        guard let container = Self.container(of: set) else { return nil }
         let silentFinder = RedisSetFinder(manifests: manifests, directory: directory, log: DiagnosticLog())
         let engine = ContainerServer(of: container, in: manifests).engine.engine
         var reader = PodConfigurationReader(silentFinder, set, container, engine, ofAll: count)
         reader.read([])
-        return !reader.conf.conf.clusterEnabled
+        return reader
     }
 }
 
