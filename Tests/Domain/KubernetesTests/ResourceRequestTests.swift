@@ -4,6 +4,22 @@ import Testing
 
 @Suite("Pod resource requests")
 struct ResourceRequestTests {
+    @Test("Since 1.36, the balance score rates the change", arguments: [("v1.35.1", [87, 87]), ("v1.36.0", [68, 81])])
+    func balance(release: String, scores: [Int]) {
+        var objects = ClusterObjects(nodes: ["a", "b"].map { ReferenceCluster.node($0) })
+        for index in objects.nodes.indices {
+            objects.nodes[index].allocatable.cpuMilli = 4000
+            objects.nodes[index].allocatable.memoryBytes = 4096
+            objects.nodes[index].kubeletVersion = release
+        }
+        // The pod adds a quarter of the CPU: to an empty node, or to one with half of its memory in use.
+        let other = PodSpec(containers: [Container(requests: ContainerResources(memoryBytes: 2048))])
+        objects.pods = [Pod(name: "other", nodeName: "b", phase: .running, spec: other)]
+        let pod = Pod(name: "p", spec: PodSpec(containers: [Container(requests: ContainerResources(cpuMilli: 1000))]))
+        let decision = Scheduler(version: .current).evaluate(pod: pod, in: objects)
+        #expect(decision.nodes.map { $0.score("NodeResourcesBalancedAllocation") } == scores)
+    }
+
     @Test("ephemeral storage, huge pages and devices must be available too", arguments: KubernetesVersion.allCases)
     func others(version: KubernetesVersion) {
         var objects = ClusterObjects(nodes: ["a", "b", "c", "d"].map { ReferenceCluster.node($0) })

@@ -78,6 +78,9 @@ package struct KubernetesRelease: Sendable, Hashable, Comparable, CustomStringCo
     /// (kubernetes/kubernetes#119352, #135428).
     package var pollsForAvailability: Bool { self < Self(major: 1, minor: 36) }
 
+    /// Since 1.36, the balance score rates the change that a pod makes to a node (kubernetes/kubernetes#135573).
+    var scoresChangeOfBalance: Bool { self >= Self(major: 1, minor: 36) }
+
     /// Since 1.34, the pass that marks a node Unknown also queues its NoExecute taint. Before, the next pass did
     /// (kubernetes/kubernetes#120816).
     package var taintsInSamePass: Bool { self >= Self(major: 1, minor: 34) }
@@ -94,6 +97,6 @@ extension KubernetesVersion {
     /// The control plane's release, inferred as the newest kubelet version, since a kubelet is never newer than its API
     /// server. Nil if no node reports its version.
     package static func release(of nodes: [KubernetesNode]) -> KubernetesRelease? {
-        nodes.compactMap { $0.kubeletVersion.flatMap { KubernetesRelease($0) } }.max()
+        nodes.lazy.compactMap(\.release).max()
     }
 }

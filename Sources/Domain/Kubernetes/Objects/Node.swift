@@ -88,7 +88,10 @@ package struct KubernetesNode: Sendable, Equatable {
     /// `status.addresses`, the one of type InternalIP.
     package var address: String?
     /// `status.nodeInfo.kubeletVersion`, such as `v1.29.3`; nil if absent.
-    package var kubeletVersion: String?
+    package var kubeletVersion: String? {
+        didSet { release = kubeletVersion.flatMap { KubernetesRelease($0) } }
+    }
+    private(set) var release: KubernetesRelease?
     /// `status.nodeInfo.kernelVersion`, such as `5.4.0-42-generic`; nil if absent.
     package var kernelVersion: String?
     /// `status.nodeInfo.containerRuntimeVersion`, such as `containerd://1.6.20`; nil if absent.

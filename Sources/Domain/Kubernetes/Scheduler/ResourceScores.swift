@@ -51,17 +51,25 @@ enum ResourceScores {
     }
 
     /// noderesources/balanced_allocation.go: 1 minus the standard deviation of the fractions, from requests as written.
-    /// A pod that requests nothing is not scored.
+    /// A pod that requests nothing is not scored. Since 1.36, the score is the change of that balance, from 50 to 100.
     private static func balancedCurrent(_ cycle: ScoringCycle) -> [Int] {
         let request = cycle.pod.spec.requests(cycle.version)
         guard request.cpuMilli != 0 || request.memoryBytes != 0 else { return cycle.feasible.map { _ in 0 } }
+        let scoresChange: Bool = cycle.snapshot.nodes.contains { $0.node.release?.scoresChangeOfBalance == true }
+        let half: Int = ScorePlugin.maximum / 2
         return cycle.feasible.map { node in
-            let total = node.requested.adding(request)
             let capacity = node.node.allocatable
-            guard capacity.cpuMilli != 0, capacity.memoryBytes != 0 else { return ScorePlugin.maximum }
-            let cpu = min(fraction(total.cpuMilli, of: capacity.cpuMilli), 1)
-            let memory = min(fraction(total.memoryBytes, of: capacity.memoryBytes), 1)
-            return percent(1 - abs((cpu - memory) / 2))
+            func balance(cpuMilli: Int, memoryBytes: Int) -> Int {
+                guard capacity.cpuMilli != 0, capacity.memoryBytes != 0 else { return ScorePlugin.maximum }
+                let cpu = min(fraction(cpuMilli, of: capacity.cpuMilli), 1)
+                let memory = min(fraction(memoryBytes, of: capacity.memoryBytes), 1)
+                return percent(1 - abs((cpu - memory) / 2))
+            }
+            let total = node.requested.adding(request)
+            let after: Int = balance(cpuMilli: total.cpuMilli, memoryBytes: total.memoryBytes)
+            guard scoresChange else { return after }
+            let before: Int = balance(cpuMilli: node.requested.cpuMilli, memoryBytes: node.requested.memoryBytes)
+            return half + (half + after - before) / 2
         }
     }
 
