@@ -42,31 +42,9 @@ package struct PatchRollout {
     package var plan: RolloutPlan {
         var plan = steps.plan(edits: manualEdits, patched: patched).aimed(
             at: loaded, chart: chart, overrides: overrides)
-        guard plan.steps.contains(.applyChange) else { return withoutPlaceholderNames(plan) }
+        guard plan.steps.contains(.applyChange) else { return plan }
         plan.change = change
         plan.reminder = reminder
-        return withoutPlaceholderNames(plan)
-    }
-
-    /// Without a release name, Helm renders the objects under made-up names, which no command may use.
-    private func withoutPlaceholderNames(_ plan: RolloutPlan) -> RolloutPlan {
-        guard case .chart = changed.owner, chart?.release == nil, !loaded.hasDump,
-            plan.servers.contains(where: { $0.name.hasPrefix("release-name-") })
-        else { return plan }
-        let warning =
-            "Kubernetes will restart the pods without handovers, because their names depend on the release: to avoid "
-            + "that, stop here and run rehearse again with the release's name (--release)"
-        var plan = plan
-        plan.servers = []
-        plan.unverifiable = "the release's name was not in the input"
-        plan.irreversible = "the release's name was not in the input; use helm rollback"
-        let upgrade: [RolloutStep] = [.manual(text: warning, details: []), .applyChange, .awaitRollout, .verify]
-        plan.sections = [.init("Upgrade the release", upgrade)]
-        if steps.fixes.contains(where: { $0.kind == .appendOnly || $0.kind == .ownClaims }) {
-            plan.refusal =
-                "running servers would lose their keys without the steps that name their pods: run rehearse again with "
-                + "--release; for a new release, add values.yaml to helm install instead"
-        }
         return plan
     }
 
@@ -141,15 +119,12 @@ package struct PatchRollout {
 }
 
 extension LoadedModel {
-    /// Whether the manifests are kustomize's input, so that the deployed names and namespace may differ.
-    fileprivate var isBeforeKustomize: Bool { isKustomized && !hasDump }
-
     /// Digests with which `apply` detects that the live objects have changed since the plan was made.
     ///
     /// Only dumped objects and the user's plain manifests get one. Other objects may differ from the live ones
     /// anyway: a rendered chart lacks the values of Helm's `--set`, and an operator's objects are only modelled.
     package var fingerprints: [ObjectChange.Fingerprint] {
-        let hasPlainManifests = if case .user = owner { !isBeforeKustomize } else { false }
+        let hasPlainManifests = if case .user = owner { true } else { false }
         return (editable.workloads.map(\.node) + editable.configMaps)
             .filter { hasPlainManifests || $0["metadata"]?["resourceVersion"] != nil }
             .flatMap { ObjectChange.Fingerprint.all(of: Fragment($0)) }
@@ -157,7 +132,7 @@ extension LoadedModel {
 
     /// Manifests without a namespace go where the user's context puts them.
     fileprivate func namespace(with chart: ChartSource?) -> String? {
-        guard let name = model.kubernetes?.roster.namespace, !isBeforeKustomize else { return nil }
+        guard let name = model.kubernetes?.roster.namespace else { return nil }
         if name == "default", chart != nil, chart?.namespace == nil, !hasDump { return nil }
         return name != "default" || statesNamespace ? name : nil
     }
@@ -172,7 +147,6 @@ extension RolloutPlan {
         plan.kubernetes?.kubeconfig = environment["REHEARSE_KUBECONFIG"]
         plan.kubernetes?.context = environment["REHEARSE_KUBE_CONTEXT"]
         plan.kubernetes?.namespace = loaded.namespace(with: chart)
-        plan.kubernetes?.asksForNamespace = loaded.isBeforeKustomize
         let forwardedPrefixes = ["demand.", "environment.redis.statefulSet="]
         plan.forecastOptions = overrides.filter { forwardedPrefixes.contains(where: $0.hasPrefix) }.flatMap {
             ["--set", $0]

@@ -46,6 +46,8 @@ package struct ClusterInput: Sendable {
         self.demand = demand
         self.deploying = deploying
         self.files.namespace = deploying.namespace
+        // A kustomization may have the HelmRelease of a chart at another path.
+        for path in paths { _ = try render(path, beside: paths.filter { $0 != path }, withCharts: false) }
         if let chart {
             self.chart = try render(chart, beside: paths)
             self.paths.append(chart.word)
@@ -56,23 +58,40 @@ package struct ClusterInput: Sendable {
         }
     }
 
-    /// Renders the chart or kustomization at a path, unless the files describe a cluster as they are.
+    /// Renders the kustomizations at a path, and its chart unless the files describe a cluster as they are.
     ///
+    /// - Parameter withCharts: if false, a path with a chart is left for a later call.
     /// - Returns: the chart, if it has rendered one.
-    package mutating func render(_ path: String, beside others: [String]) throws -> ChartSource? {
-        guard files.generated[path] == nil, let sources = ManifestSources(at: path) else { return nil }
+    package mutating func render(_ path: String, beside others: [String], withCharts: Bool = true) throws
+        -> ChartSource?
+    {
+        guard files.generated[path] == nil, files.additions[path] == nil, let sources = ManifestSources(at: path),
+            withCharts || sources.charts.isEmpty
+        else { return nil }
+        let kustomized = try KustomizedTexts(sources)
+        files.additions[path] = kustomized.additions
         let alone = ModelInput([path], files: files)
         var whole: ModelInput = replacing(paths: [path] + others).forReader
         whole.files.generated = files.generated.filter { !SourceFile.exists($0.key) }
         func isReadable(_ input: ModelInput) -> Bool {
             (try? AlternativeReader.read(input)) != nil || !ModelReader.clusters(in: input).isEmpty
         }
-        guard deploying.needsChart || !(isReadable(alone) || isReadable(whole)),
-            let rendering = try Rendering.of(sources, at: path, deploying, beside: ModelInput(others, files: files))
-        else { return nil }
+        if kustomized.hasServers {
+            if !sources.isAtRoot, !deploying.needsChart, let more = kustomized.additions(to: alone), isReadable(alone) {
+                files.additions[path]? += more
+                return nil
+            }
+        } else if sources.charts.isEmpty || !deploying.needsChart && (isReadable(alone) || isReadable(whole)) {
+            return nil
+        }
+        let rest = ModelInput(others, overrides: overrides, files: files)
+        guard let rendering = try Rendering.of(sources, kustomized, at: path, deploying, beside: rest) else {
+            return nil
+        }
         files.generated[path] = rendering.text
         host.report("note: \(rendering.note)")
-        var ownValues: ChartSource? = rendering.chart
+        // A value may have its effect in the part that could not be rendered.
+        var ownValues: ChartSource? = rendering.text.gaps.isEmpty ? rendering.chart : nil
         ownValues?.valuesFiles = deploying.valuesFiles
         for warning in try ownValues?.unusedValues() ?? [] { host.report("warning: \(warning)") }
         return rendering.chart
@@ -83,9 +102,12 @@ package struct ClusterInput: Sendable {
     package mutating func render(_ requestedChart: ChartSource, beside paths: [String]) throws -> ChartSource {
         var chart = requestedChart
         chart.files = files
-        let matchedChart = try chart.matching(dump: paths)
+        var matchedChart = try chart.matching(dump: paths)
+        matchedChart.target = ChartTarget(paths, overrides: overrides, files: files)
         guard files.generated[chart.word] == nil else { return matchedChart }
-        files.generated[chart.word] = try chart.text(renderedAs: matchedChart)
+        let text: GeneratedText = try chart.text(renderedAs: matchedChart)
+        files.generated[chart.word] = text
+        guard text.gaps.isEmpty else { return matchedChart }
         for warning in try chart.unwrapping(beside: paths).unusedValues() { host.report("warning: \(warning)") }
         return matchedChart
     }

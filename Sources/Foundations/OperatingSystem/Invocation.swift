@@ -30,6 +30,8 @@ package struct Invocation: Sendable {
     package var environment: [String] = ProcessInfo.processInfo.environment.map { "\($0.key)=\($0.value)" }
     /// Nil is Rehearse's working directory.
     package var directory: String?
+    /// The kernel refuses sockets to the program and to those that it starts.
+    package var isOffline: Bool = false
 
     /// - Parameter commandLine: the program's path or its name in Rehearse's PATH, and the arguments.
     package init(_ commandLine: [String], _ attachment: Attachment) {
@@ -76,8 +78,9 @@ package struct Invocation: Sendable {
         defer { for word in arguments + variables { free(word) } }
 
         var pid: pid_t = 0
+        let launch = isOffline ? rehearse_launch_offline : rehearse_launch
         let failure = withExtendedLifetime(streams) {
-            rehearse_launch(&pid, arguments + [nil], variables + [nil], directory, options)
+            launch(&pid, arguments + [nil], variables + [nil], directory, options)
         }
         guard failure == 0 else { throw SystemCallError(code: failure) }
         return ChildProcess(pid: pid, leadsGroup: options.has_own_session)

@@ -28,8 +28,8 @@ package struct ChartSource: Sendable {
     var companions: [YAMLNode] = []
     /// Shared with the readers of the model, because a pipe can be read only once.
     package var files = InputFiles()
-    /// Keeps Helm from downloading the schemas that values.schema.json refers to.
-    var isOffline: Bool = false
+    /// The cluster into which it would be installed.
+    package var target = ChartTarget()
 
     package init(chart: String, valuesFiles: [String], release: String?, namespace: String?) {
         self.chart = chart
@@ -83,20 +83,28 @@ package struct ChartSource: Sendable {
         let title = release ?? URL(filePath: chart).standardizedFileURL.lastPathComponent.replacing(".tgz", with: "")
         let defaultsFile = SourceFile.exists(chart + "/values.yaml") ? chart + "/values.yaml" : chart
         let fileToEdit = valuesFiles.last { !SourceFile.isPiped($0) } ?? defaultsFile
-        return GeneratedText(file, title: title, editedFile: fileToEdit, namespace: source.namespace)
+        var text = GeneratedText(file, title: title, editedFile: fileToEdit, namespace: source.namespace)
+        text.isOfChart = true
+        text.gaps = try InstallProbes(source, rendered: file.text).gaps()
+        return text
     }
 
     /// Runs `helm template`.
     ///
     /// - Parameter extraValues: YAML that overrides the values files.
     package func render(extraValues: String? = nil) throws -> String {
-        func texts(_ layers: [YAMLNode]) -> [Helm.Values] {
-            layers.map { .text($0.valuesText, name: $0.location.fileAndLine) }
-        }
-        let fileLayers = try valuesFiles.flatMap { try unwrapped[$0].map(texts) ?? [values(at: $0)] }
-        var layers = texts(baseValues) + fileLayers
+        var layers: [Helm.Values] = try valueLayers
         if let extraValues { layers.append(.text(extraValues, name: "the new values")) }
         return try render(layers) + companions.map { "\n---\n\($0.valuesText)" }.joined()
+    }
+
+    var valueLayers: [Helm.Values] {
+        get throws {
+            func texts(_ layers: [YAMLNode]) -> [Helm.Values] {
+                layers.map { .text($0.valuesText, name: $0.location.fileAndLine) }
+            }
+            return try texts(baseValues) + valuesFiles.flatMap { try unwrapped[$0].map(texts) ?? [values(at: $0)] }
+        }
     }
 
     /// The objects of a new rendering. Comparing two renderings reveals random values, such as passwords.
@@ -111,38 +119,63 @@ package struct ChartSource: Sendable {
                 "no such chart", "--chart takes a folder or a .tgz file",
                 instead: "to get a chart from a repository, run helm pull first")
         }
-        var arguments = ["template", "--skip-tests"]
-        if let namespace { arguments.append("--namespace=\(namespace)") }
-        if isOffline, mayHaveRemoteSchema { arguments.append("--skip-schema-validation") }
-        arguments += ["--"] + [release, chart].compactMap(\.self)
-        switch try Helm.run(arguments, values: values) {
+        switch try template(values) {
         case .output(let text) where text.contains("kind:"): return text
         case .output: throw error("the chart renders no objects", "nothing is enabled", instead: "check the values")
-        case .failure(let message) where message.contains("missing in charts/"):
-            throw error(
-                "the chart's dependencies are missing", "helm says: \(message)",
-                instead: "run helm dependency build \(ShellArgument.quoted(chart))")
-        case .failure(let message) where message.contains("unknown flag"):
-            throw error(
-                "this helm might download the chart's schemas", "only 3.16 and later can skip them",
-                instead: "upgrade helm, or allow that with --chart \(ShellArgument.quoted(chart))")
-        case .failure(let message):
-            // Helm reports the functions required and fail in these words.
-            let needsValue: Bool = message.contains("execution error")
-            throw error(
-                "helm template failed", message,
-                instead: needsValue
-                    ? "pass the values that it asks for with -f FILE; any password will do"
-                    : "correct the values or the chart")
+        case .failure(let message): throw refusal(message, values)
         }
     }
 
-    /// Helm downloads the schemas that a chart refers to. Those in an archive are not read here.
-    private var mayHaveRemoteSchema: Bool {
-        if (chartFiles + [chart]).contains(where: { $0.hasSuffix(".tgz") }) { return true }
-        return (chartFiles + ["values.schema.json"]).filter { $0.hasSuffix("values.schema.json") }.contains { name in
-            (try? SourceFile.read("\(chart)/\(name)"))?.text.contains(/"\$ref"\s*:\s*"http/) == true
+    /// - Parameters:
+    ///   - copy: a changed copy of the chart.
+    ///   - options: they override those of the target.
+    func template(_ values: [Helm.Values], of copy: String? = nil, options: [String] = []) throws -> Helm.Answer {
+        let placement: [String] = namespace.map { ["--namespace=\($0)"] } ?? []
+        let arguments: [String] = ["template"] + target.options + options + ["--skip-tests"] + placement
+        let names: [String] = ["--"] + [release, copy ?? chart].compactMap(\.self)
+        let answer: Helm.Answer = try Helm.run(arguments + names, values: values)
+        // Helm wants the network only for the schemas that a chart refers to.
+        guard case .failure(let message) = answer, Renderer.wantedNetwork(message) else { return answer }
+        return try Helm.run(arguments + ["--skip-schema-validation"] + names, values: values)
+    }
+
+    private func refusal(_ message: String, _ values: [Helm.Values]) -> ModelError {
+        if message.contains("missing in charts/") {
+            return error(
+                "the chart's dependencies are missing", "Rehearse downloads nothing",
+                instead: "run helm dependency build \(ShellArgument.quoted(chart))")
         }
+        if message.contains("unknown flag") {
+            return error(
+                "the chart refers to a remote schema", "only Helm 3.16 and later can skip it",
+                instead: "upgrade helm, or pass the output of helm template as a file")
+        }
+        if let range = message.firstMatch(of: /^chart requires kubeVersion: (.*) which is incompatible/)?.1 {
+            return error(
+                "the chart needs Kubernetes \(range)",
+                target.version.map { "the cluster has \($0)" } ?? "no Node shows the cluster's version",
+                instead: target.version == nil
+                    ? "pass the output of kubectl get nodes -o yaml too" : "use a version of the chart that fits")
+        }
+        let files: [SourceFile] = (try? ChartFiles(chart))?.texts ?? []
+        // Helm reports the functions required and fail in these words, with a text from the chart's templates.
+        let needsValue: Bool = message.contains("execution error")
+        let prose: [String] = files.filter { needsValue && $0.path.contains("templates/") }.map(\.text)
+        return error(
+            "helm template failed",
+            ProgramMessage.knownWords(of: message, files: files + values.compactMap(\.source), prose: prose),
+            instead: needsValue
+                ? "pass the values that it asks for with -f FILE; any password will do"
+                : "run \(command) for the whole message, which may show secrets")
+    }
+
+    /// The `helm template` command for the user.
+    var command: String {
+        let files: [String] = valuesFiles.map { unwrapped[$0] == nil && !SourceFile.isPiped($0) ? $0 : "VALUES" }
+        let arguments: [String] =
+            [release ?? "RELEASE", PrintableText.line(of: chart)] + (namespace.map { ["-n", $0] } ?? [])
+            + ((baseValues.isEmpty ? [] : ["VALUES"]) + files).flatMap { ["-f", $0] }
+        return "helm template " + arguments.map(Phrase.shellQuoted).joined(separator: " ")
     }
 
     func error(_ what: String, _ why: String, instead: String) -> ModelError {

@@ -1,4 +1,5 @@
 import FoundationEssentials
+import Manifests
 import ModelSources
 import OperatingSystem
 import SavedText
@@ -12,48 +13,51 @@ extension KustomizeBuild {
 
     var command: String { "kubectl kustomize \(ShellArgument.quoted(folder))" }
 
-    /// Runs `kubectl kustomize`, without plugins or downloads.
+    /// Runs `kubectl kustomize`, or else `kustomize build`, without plugins or a network.
     func render() throws -> GeneratedText {
-        if let remote {
-            throw ModelError([
-                Diagnostic(
-                    at: remote.location, "a remote base or file", "Rehearse downloads nothing",
-                    instead: "run \(command) | rehearse -")
-            ])
-        }
         // Kustomize would take a relative path such as github.com/shop/cache for a repository.
-        var kubectl = Invocation(["kubectl", "kustomize", folder.hasPrefix("/") ? folder : "./" + folder], .foreground)
-        // A kuberc file could add options.
-        kubectl.setVariable("KUBERC", to: "off")
-        kubectl.setVariable("GIT_ALLOW_PROTOCOL", to: "none")
-        guard let result = try? kubectl.run(timeout: .seconds(120)) else {
+        let path: String = folder.hasPrefix("/") ? folder : "./" + folder
+        let programs: [[String]] = [["kubectl", "kustomize", path], ["kustomize", "build", path]]
+        guard let result = programs.lazy.compactMap({ try? Renderer.run($0) }).first(where: { _ in true }) else {
             throw MissingProgramError(
-                description: "\(file) needs kubectl in PATH; install it, or run "
-                    + "kustomize build \(ShellArgument.quoted(folder)) | rehearse -")
+                description: "\(file) needs kubectl or kustomize in PATH; install one, or pass its output as a file")
         }
         if result.ending.isInterruption { throw CancellationError() }
-        guard result.ending.isSuccess else {
-            if result.errors.contains("loading KV pairs"),
-                let missing = result.errors.firstMatch(of: /lstat (\S+): no such file/)?.1
-            {
-                throw ModelError([
-                    Diagnostic(
-                        at: .start(of: file), "\(PrintableText.line(of: String(missing))) is missing",
-                        "a generator reads it",
-                        instead: "create it; any password in it will do")
-                ])
-            }
-            let message: String = Helm.message(in: result.errors) ?? "its status is \(result.ending.status)"
-            let option: String? = Self.permissions.first { result.errors.contains($0.words) }?.option
-            throw ModelError([
-                Diagnostic(
-                    at: .start(of: file), "kubectl kustomize failed", message,
-                    instead: option.map { "if you trust these files, run \(command) \($0) | rehearse -" }
-                        ?? "correct the files until \(command) works")
-            ])
-        }
-        return GeneratedText(
-            SourceFile(path: "<kubectl kustomize \(PrintableText.line(of: folder))>", text: result.output),
-            title: URL(filePath: folder).standardizedFileURL.lastPathComponent, editedFile: file)
+        guard result.ending.isSuccess else { throw ModelError([refusal(Renderer.message(of: result))]) }
+        return text(result.output)
     }
+
+    func text(_ output: String) -> GeneratedText {
+        var text = GeneratedText(
+            SourceFile(path: "<kubectl kustomize \(PrintableText.line(of: folder))>", text: output),
+            title: URL(filePath: folder).standardizedFileURL.lastPathComponent, editedFile: file)
+        text.sources = Set(files)
+        return text
+    }
+
+    private func refusal(_ message: String) -> Diagnostic {
+        if remote != nil || Renderer.wantedNetwork(message) {
+            return Diagnostic(
+                at: remote?.location ?? .start(of: file), "a remote base or file", "Rehearse downloads nothing",
+                instead: "run \(command) | rehearse -")
+        }
+        if message.contains("loading KV pairs"), let missing = message.firstMatch(of: /lstat (\S+): no such file/)?.1 {
+            return Diagnostic(
+                at: .start(of: file), "\(missing) is missing", "a generator reads it",
+                instead: "create it; any password in it will do")
+        }
+        let inputs: [SourceFile] = files.compactMap { try? SourceFile.read($0) }
+        let option: String? = Self.permissions.first { message.contains($0.words) }?.option
+        return Diagnostic(
+            at: .start(of: file), "kubectl kustomize failed", ProgramMessage.knownWords(of: message, files: inputs),
+            instead: option.map { "if you trust these files, run \(command) \($0) | rehearse -" }
+                ?? "run \(command) for the whole message, which may show secrets")
+    }
+}
+
+extension GeneratedText {
+    /// Nil if the text can't be parsed.
+    var objects: [ListedObject]? { (try? YAMLReader.documents(of: file)).map(ListedObject.all(in:)) }
+
+    var hasServers: Bool { objects?.contains { ObjectUse.mayRunServers($0.node) } ?? true }
 }

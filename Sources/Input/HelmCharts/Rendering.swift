@@ -39,7 +39,8 @@ package struct Rendering {
     /// - Parameter others: the rest of the input, which may name the release.
     /// - Throws: the choices, if there are several.
     package static func of(
-        _ sources: ManifestSources, at path: String, _ options: DeployOptions, beside others: ModelInput
+        _ sources: ManifestSources, _ kustomized: KustomizedTexts, at path: String, _ options: DeployOptions,
+        beside others: ModelInput
     ) throws -> Rendering? {
         var attempts: [(path: String, result: Result<Rendering, any Error>)] = []
         var valuesByChart: [String: [String]] = [:]
@@ -47,30 +48,33 @@ package struct Rendering {
             var chart = ChartSource(
                 chart: folder, valuesFiles: options.valuesFiles, release: options.release, namespace: options.namespace)
             chart.files = others.files
-            chart.isOffline = true
             let paths: [String] = others.paths + chart.releaseFolder(path)
-            let matched: ChartSource = try chart.matching(dump: paths)
+            var matched: ChartSource = try chart.matching(dump: paths)
+            matched.target = ChartTarget(others.paths + [path], overrides: others.overrides, files: others.files)
             if options.valuesFiles.isEmpty, matched.gitOps == nil {
                 valuesByChart[folder] = sources.valuesFiles(for: folder)
             }
             attempts.append((folder, Result { try Rendering(matched) }))
         }
-        for build in sources.kustomizations where !options.needsChart {
-            attempts.append((build.folder, Result { try Rendering(build) }))
+        for (build, result) in kustomized.candidates where !options.needsChart {
+            attempts.append((build.folder, result.map { Rendering($0, of: build) }))
         }
         if attempts.count > 1 {
             attempts.removeAll { attempt in
                 // Other values may turn the servers on.
                 let values: [YAMLNode] = valuesByChart[attempt.path, default: []].compactMap(YAMLNode.init(firstOf:))
                 let keys: [String] = values.flatMap { $0.entries ?? [] }.map(\.key)
-                return (try? attempt.result.get())?.hasServers == false && !keys.contains(where: ObjectUse.namesProduct)
+                return (try? attempt.result.get())?.text.hasServers == false
+                    && !keys.contains(where: ObjectUse.namesProduct)
             }
         }
         if attempts.count == 1, let values = valuesByChart[attempts[0].path], !values.isEmpty {
-            let defaults: Rendering? = (try? attempts[0].result.get()).flatMap { $0.hasServers ? $0 : nil }
+            let defaults: Rendering? = (try? attempts[0].result.get()).flatMap { $0.text.hasServers ? $0 : nil }
             if defaults == nil, values.count == 1 {
                 let only = DeployOptions(valuesFiles: values, release: options.release, namespace: options.namespace)
-                return try ManifestSources(at: attempts[0].path).flatMap { try of($0, at: path, only, beside: others) }
+                return try ManifestSources(at: attempts[0].path).flatMap {
+                    try of($0, kustomized, at: path, only, beside: others)
+                }
             }
             // A file in the chart may be an example, but one outside it is likely to be deployed.
             let folder: String = attempts[0].path + "/"
@@ -97,8 +101,8 @@ package struct Rendering {
         ])
     }
 
-    private init(_ build: KustomizeBuild) throws {
-        text = try build.render()
+    private init(_ text: GeneratedText, of build: KustomizeBuild) {
+        self.text = text
         chart = nil
         note = "rendered with \(build.command)"
     }
@@ -118,18 +122,13 @@ package struct Rendering {
             values.isEmpty ? "its default values.yaml; add yours with -f FILE" : "the values of \(Phrase.list(values))"
         note = PrintableText.line(of: "rendered the chart \(source.chart) with \(origin)")
     }
-
-    private var hasServers: Bool {
-        guard let documents = try? YAMLReader.documents(of: text.file) else { return true }
-        return ListedObject.all(in: documents).contains { ObjectUse.mayRunServers($0.node) }
-    }
 }
 
 extension ChartSource {
     /// The folder, if it has a HelmRelease or an Application for this chart.
     fileprivate func releaseFolder(_ folder: String) -> [String] {
         let name: String = URL(filePath: chart).standardizedFileURL.lastPathComponent
-        let hasRelease: Bool = GitOpsRelease.objects(in: ModelInput([folder])).contains { object in
+        let hasRelease: Bool = GitOpsRelease.objects(in: ModelInput([folder], files: files)).contains { object in
             let source: YAMLNode? = ["source", "sources", "chart"].compactMap { object["spec"]?[$0] }.first
             return GitOpsRelease(object) != nil && source?.mentions(name) == true
         }

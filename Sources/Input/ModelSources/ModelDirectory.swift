@@ -28,7 +28,6 @@ package final class ModelDirectory {
         if !found.manifests.exist, chosen.environment == nil, overlaid.listing == nil {
             refuseLoneInfo(among: overlaid.reports, log)
         }
-        found.manifests.refuseKustomizations(beside: chosen.texts, log)
         let patched = PatchedFiles(overlaid, texts: chosen.texts, folders: patchFolders, input, log)
         return ModelDirectory(input, found, chosen, overlaid, patched)
     }
@@ -92,6 +91,8 @@ package final class ModelDirectory {
     package var hasRenderedChart: Bool { patched.texts.hasRenderedChart }
     /// Charts, kustomizations and templates that are not rendered.
     package var unrendered: [UnrenderedManifests] { found.manifests.unrendered }
+    /// The output of Helm and kustomize for this input.
+    package var renderings: [GeneratedText] { found.manifests.renderings }
     /// The live objects that written manifests have replaced.
     package var overlay: ManifestOverlay { overlaid.overlay }
     /// The compose file that the model is made from.

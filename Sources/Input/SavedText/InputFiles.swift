@@ -6,6 +6,8 @@ package struct InputFiles: Sendable {
     /// Generated texts, such as a rendered chart, keyed by the word that represents each among a model's paths. If
     /// that is a folder, the text takes the place of its charts and kustomizations.
     package var generated: [String: GeneratedText] = [:]
+    /// The output of the kustomizations at a path that are deployed in addition to its servers.
+    package var additions: [String: [GeneratedText]] = [:]
     /// Texts that replace files, by path, while a change is evaluated.
     package var edited: [String: String]
     /// The namespace of the objects that state none, as with `kubectl apply -n`.
@@ -16,7 +18,14 @@ package struct InputFiles: Sendable {
     package init(edited: [String: String] = [:]) { self.edited = edited }
 
     /// The generated text with the given path, as it appears in locations and results.
-    package func generatedText(at path: String) -> GeneratedText? { generated.values.first { $0.file.path == path } }
+    package func generatedText(at path: String) -> GeneratedText? {
+        generated.values.first { $0.file.path == path } ?? additions.values.joined().first { $0.file.path == path }
+    }
+
+    /// All texts that were generated for these words of the command line.
+    package func generatedTexts(for words: [String]) -> [GeneratedText] {
+        words.flatMap { [generated[$0]].compactMap(\.self) + additions[$0, default: []] }
+    }
 
     /// The path that locations and results show for a word of the command line.
     package func path(of word: String) -> String {

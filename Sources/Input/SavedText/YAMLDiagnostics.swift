@@ -33,10 +33,11 @@ enum YAMLDiagnostics {
             return fault(
                 "something other than a mapping under <<", "only mappings can be merged",
                 "write <<: *name, where &name marks a mapping")
-        case .tag(let tag):
+        // The tag is not quoted, because it may be a password that begins with an exclamation mark.
+        case .tag:
             return fault(
-                "the tag \(YAMLNode.shortened(tag))", "this tag is not supported",
-                "write the value without a tag")
+                "a tag that is not supported", "YAML takes a word that begins with ! for a tag",
+                "quote the text, or write the value without a tag")
         case .depth: return tooLarge("nesting deeper than \(YAMLReader.depthLimit) levels")
         case .values: return tooLarge("more than \(YAMLReader.nodeLimit) values after expanding aliases")
         case .documents: return tooLarge("more than \(YAMLReader.documentLimit) documents")

@@ -69,8 +69,12 @@ final class HelmRelease {
         let command = program + arguments + ["--namespace=\(client.namespace)"] + client.options.forHelm
         // Helm's own timeout comes first, so that it can record a failure.
         let limit = isSlow ? ["--timeout=\(Int(max(patience, 1)))s"] : []
-        return try Subprocess(command + limit, input: input, timeout: client.timeout + (isSlow ? 2 * patience : 0))
-            .secretOutput()
+        let process = Subprocess(command + limit, input: input, timeout: client.timeout + (isSlow ? 2 * patience : 0))
+        do { return try process.secretOutput() } catch {
+            let files: [String] = zip(arguments, arguments.dropFirst()).filter { $0.0 == "-f" }.map(\.1)
+            let values: [String] = [input] + files.compactMap { try? SourceFile.read($0).text }
+            throw CallFailure(ProgramMessage.withoutSecrets(error.description, of: values), isFinal: error.isFinal)
+        }
     }
 
     // MARK: Reading

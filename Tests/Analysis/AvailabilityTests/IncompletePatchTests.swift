@@ -41,11 +41,9 @@ struct IncompletePatchTests {
         .object(["apiVersion": "v1", "kind": "Service", "metadata": ["name": "peers"], "spec": ["clusterIP": "None"]]),
     ])
 
-    private func preview(_ text: String, kustomization: String? = nil) throws -> (files: ChangedFiles, unread: [String])
-    {
+    private func preview(_ text: String) throws -> (files: ChangedFiles, unread: [String]) {
         let (cluster, folder) = (try ScratchModel(), try ScratchModel())
         try cluster.write(text, to: "all.yaml")
-        if let kustomization { try cluster.write(kustomization, to: "kustomization.yaml") }
         let reader = try WrittenFixes.reader(of: cluster)
         let files = reader.loaded.files(with: Self.change)
         for file in PatchLayout(files, reader.loaded, outcome: reader.outcome(of: [])).files {
@@ -88,12 +86,6 @@ struct IncompletePatchTests {
         let (files, unread) = try preview(start + Self.servers())
         #expect(files.omissions.isEmpty && unread.isEmpty)
         #expect(files.texts.values.first?.contains("kind: Service") == true)
-    }
-
-    @Test func aKustomizedFileKeepsItsOwnNamespace() throws {
-        let servers = Self.servers().replacing("{name: stock}", with: "{name: stock, namespace: old}")
-        let text = try preview(servers, kustomization: "namespace: new\nresources: [all.yaml]").files.texts.values.first
-        #expect(text?.contains("namespace: old") == true && text?.contains("preStop") == true)
     }
 
     @Test func thePreviewOfAnIncompletePatchIsUndecided() throws {

@@ -30,7 +30,7 @@ struct ChartTests {
                 == "rehearse run --chart chart --values v.yaml --namespace shop --scenario kill-master "
                 + "--runs 2 --seed 1")
         #expect(
-            try run("cat calls", in: scratch).output
+            try run("sed 's/ --api-versions=[^ ]*//' calls", in: scratch).output
                 == "template --values=v.yaml --skip-tests --namespace=shop -- chart\n")
         #expect(try run(line, in: scratch).output == first.output && !first.output.contains("hunter"))
     }
@@ -85,7 +85,7 @@ struct ChartTests {
         #expect(try run(line, in: scratch).errors.contains("a choice of values files"))
     }
 
-    @Test("An overlay is rendered, several are listed, and a remote base is never fetched")
+    @Test("An overlay is rendered, and several are listed")
     func overlays() throws {
         let scratch = try Scratch()
         try scratch.write("bin/kubectl", "#!/bin/sh\necho \"$*\" >>calls; cat v.yaml\n")
@@ -99,9 +99,38 @@ struct ChartTests {
         let both = try run("\"$REHEARSE\" compare-models v.yaml repo/dev --scenario kill-master --runs 2", in: scratch)
         #expect(both.status == 0, "\(both)")
         #expect(try run("\"$REHEARSE\" check repo", in: scratch).errors.hasSuffix(":\n  repo/dev\n  repo/prod\n"))
-        try scratch.write("repo/base/kustomization.yaml", "resources: ['https://example.invalid/base']\n")
-        let remote = try run("rm calls; \"$REHEARSE\" check repo/prod; ! test -e calls", in: scratch)
-        #expect(remote.status == 0 && remote.errors.contains("kubectl kustomize repo/prod | rehearse -"), "\(remote)")
+    }
+
+    @Test("Helm gets the Nodes' version and the built-in kinds, but neither a network nor the user's namespace")
+    func target() throws {
+        let scratch = try Scratch()
+        try scratch.write(
+            "nodes.yaml", "kind: Node\nmetadata: {name: a}\nstatus: {nodeInfo: {kubeletVersion: v1.30.2-eks.1}}")
+        let probe: String = #"echo "in $HELM_NAMESPACE"; bash -c ": </dev/udp/127.0.0.1/9" 2>&1"#
+        let line: String =
+            "echo '(\(probe)) >>calls; true' >>bin/helm; "
+            + "LC_ALL=C HELM_NAMESPACE=dev \"$REHEARSE\" check nodes.yaml --chart chart -f v.yaml >/dev/null; cat calls"
+        let calls: String = try run(line, in: scratch).output
+        for part in ["--kube-version=v1.30.2-eks.1", "/v1/NetworkPolicy,", "in default", "Network is down"] {
+            #expect(calls.contains(part), "\(calls)")
+        }
+        #expect(!calls.contains("v1beta1") && !calls.contains("ServiceCIDR"))
+    }
+
+    @Test(
+        "A lookup leaves a gate undecided only if its answer changes an object that affects the servers",
+        arguments: [("NetworkPolicy", 3), ("ServiceMonitor", 0)])
+    func lookup(kind: String, status: Int32) throws {
+        let scratch = try Scratch()
+        try scratch.write("chart/templates/a.yaml", "{{ if lookup \"v1\" \"Namespace\" \"\" \"mesh\" }}{{ end }}\n")
+        let found: String = "printf -- '---\\nkind: \(kind)\\nmetadata: {name: a}\\n'"
+        try scratch.write("more", "grep -q lookup \"$word/templates/a.yaml\" || \(found)\n")
+        try scratch.write("nodes.txt", ClusterDump.roles())
+        try scratch.write("dump.yaml", ClusterDump().text)
+        let gate: String =
+            "dump.yaml nodes.txt --chart chart -f v.yaml --fail-on freeze-master:60s --no-advice --runs 2"
+        let result = try run("cat more >>bin/helm; \"$REHEARSE\" \(gate)", in: scratch)
+        #expect(result.status == status && result.output.contains("--dry-run=server") == (status == 3), "\(result)")
     }
 
     @Test("diff takes two values files")
@@ -118,7 +147,8 @@ struct ChartTests {
             ("rm bin/helm; PATH=$PWD/bin", "--chart chart", 69, "a chart needs helm"),
             (":", "--chart chart -f none.yaml", 1, "none.yaml:1:1: can't be read"),
             (":", "--chart other", 1, "other:1:1: no such chart"),
-            ("echo 'Error: nodes is required' > chart/error", "--chart chart", 1, "failed: nodes is required"),
+            ("echo 'Error: name is required' > chart/error", "--chart chart", 1, "failed: name is required"),
+            ("echo \"Error: unknown anchor 'hunter2'\" > chart/error", "--chart chart", 1, "unknown anchor ...;"),
             ("echo 'Error: missing in charts/' > chart/error", "--chart chart", 1, "helm dependency build chart"),
             (":", "check v.yaml -f v.yaml", 64, "--values needs --chart"),
             (":", "run --chart chart -f v.yaml lose-zone", 1, "<helm template chart>:1:1: no scenario"),

@@ -4,7 +4,8 @@ import Testing
 
 @Suite("Pod resource requests")
 struct ResourceRequestTests {
-    @Test("Since 1.36, the balance score rates the change", arguments: [("v1.35.1", [87, 87]), ("v1.36.0", [68, 81])])
+    @Test(
+        "Since 1.36, the balance score rates the change", arguments: [("v1.35.1", [87, 87]), ("v1.36.0", [68, 81])])
     func balance(release: String, scores: [Int]) {
         var objects = ClusterObjects(nodes: ["a", "b"].map { ReferenceCluster.node($0) })
         for index in objects.nodes.indices {

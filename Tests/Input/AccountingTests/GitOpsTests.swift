@@ -35,6 +35,12 @@ struct GitOpsTests {
         }
     }
 
+    @Test func aTargetPathOverridesTheInlineValues() throws {
+        let spec = "spec: {values: {k: 3}, valuesFrom: [{kind: ConfigMap, name: v, valuesKey: a, targetPath: k}]}"
+        let map = "\n---\nkind: ConfigMap\nmetadata: {name: v}\ndata: {a: '6'}"
+        #expect(try release(Self.flux + spec + map).values == "{k:6}")
+    }
+
     @Test func application() throws {
         let helm = "{releaseName: r, values: 'a: {k: 6, m: 1}', parameters: [{name: a.k, value: '3'}]}"
         let text = Self.argo + "spec: {destination: {namespace: shop}, source: {chart: redis, helm: \(helm)}}"

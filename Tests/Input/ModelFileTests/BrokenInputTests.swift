@@ -155,7 +155,8 @@ struct BrokenInputTests {
         #expect(try model.errors() == [])
         try model.replace("engine: !!str redis:7.0", by: "engine: !secret redis:7.0", in: "environment.yaml")
         let error = try #require(try model.errors().first)
-        #expect(error.contains("the tag !secret: this tag is not supported") && error.hasPrefix("environment.yaml:"))
+        #expect(error.contains("a tag that is not supported") && error.hasPrefix("environment.yaml:"))
+        #expect(!error.contains("secret"))
     }
 
     /// The parser's own messages are not meant for users.

@@ -101,16 +101,15 @@ struct ManifestFilesTests {
         try model.write(nodes, to: "kubernetes/nodes.yaml")
         try model.write("resources: [redis.yaml]\nnamespace: default\n", to: "kubernetes/base/kustomization.yaml")
         try model.write(set, to: "kubernetes/base/redis.yaml")
-        #expect(try pods(model) == Self.names)
+        #expect(try model.errors().first?.contains("a kustomization that is not rendered") == true)
         let patch = "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: redis}\nspec: {replicas: 8}\n"
         try model.write(patch, to: "kubernetes/prod/patch.yaml")
         try model.write(
             "resources: [../base]\npatches: [{path: patch.yaml}]\n", to: "kubernetes/prod/kustomization.yaml")
         #expect(
             try model.errors() == [
-                "kubernetes/prod/kustomization.yaml:1:1: a kustomization that is not rendered: it modifies the "
-                    + "manifests "
-                    + "that it lists; run kubectl kustomize kubernetes/prod > kubernetes/prod.yaml"
+                "kubernetes/prod/kustomization.yaml:1:1: a kustomization that is not rendered: only kustomize can "
+                    + "tell which objects it deploys; run kubectl kustomize kubernetes/prod | rehearse -"
             ])
         try model.write(set.replacingOccurrences(of: "replicas: 6", with: "replicas: 8"), to: "kubernetes/prod.yaml")
         #expect(try pods(model).count == 8)

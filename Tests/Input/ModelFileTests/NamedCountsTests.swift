@@ -119,11 +119,6 @@ struct NamedCountsTests {
         let header = "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\n"
         try model.write(header + "resources: [all.yaml]\n", to: "k/kustomization.yaml")
         let files = ["all", "kustomization"].map { "\(model.path)/k/\($0).yaml" }
-        #expect(first(files) == nil)
-        try model.write(
-            header + "resources: [all.yaml]\nreplicas: [{name: redis, count: 12}]\n", to: "k/kustomization.yaml")
-        #expect(first(files) == "a kustomization that is not rendered")
-        try model.write(header + "resources: [all.yaml, ../base]\n", to: "k/kustomization.yaml")
         #expect(first(files) == "a kustomization that is not rendered")
     }
 

@@ -16,6 +16,11 @@ int rehearse_launch(
     pid_t *pid, char *const arguments[], char *const environment[], const char *directory,
     struct rehearse_launch_options options);
 
+/* The same, but neither the child nor its descendants can open a socket. */
+int rehearse_launch_offline(
+    pid_t *pid, char *const arguments[], char *const environment[], const char *directory,
+    struct rehearse_launch_options options);
+
 /* A file that exists only in memory, or -1. */
 int rehearse_memory_file(void);
 

@@ -78,6 +78,8 @@ package struct GitOpsRelease: Sendable {
         let unsupported = [
             ("postRenderers", spec?["postRenderers"]), ("fileParameters", helm?["fileParameters"]),
             ("a plugin", sources.first?["plugin"]), ("a second source", sources.dropFirst().first),
+            ("kubeVersion", helm?["kubeVersion"]), ("apiVersions", helm?["apiVersions"]),
+            ("helm.namespace", helm?["namespace"]), ("commonMetadata", spec?["commonMetadata"]),
         ]
         for case (let name, let node?) in unsupported where !node.isBlank {
             throw Self.refusal(
@@ -88,10 +90,13 @@ package struct GitOpsRelease: Sendable {
         for file in (helm?["valueFiles"] ?? spec?["chart"]?["spec"]?["valuesFiles"])?.elements ?? [] {
             layers += try values(inFile: file, of: chart)
         }
-        for reference in spec?["valuesFrom"]?.elements ?? [] { layers += try values(from: reference) }
+        let references: [YAMLNode] = spec?["valuesFrom"]?.elements ?? []
+        for reference in references where reference["targetPath"] == nil { layers += try values(from: reference) }
         if let inline = spec?["values"] ?? helm?["valuesObject"] ?? helm?["values"] {
             layers += try Self.parsed(inline)
         }
+        // In Flux, a reference with a targetPath overrides all other values (fluxcd/pkg, chartutil/values.go).
+        for reference in references where reference["targetPath"] != nil { layers += try values(from: reference) }
         for parameter in helm?["parameters"]?.elements ?? [] {
             let value = parameter["value"] ?? parameter
             layers.append(
@@ -133,7 +138,11 @@ package struct GitOpsRelease: Sendable {
                 instead: "pass the file that has this object too; if it does not exist, one with empty values")
         }
         guard let path = reference["targetPath"] else { return try Self.parsed(referencedValues) }
-        return [try Self.setting(path, to: referencedValues, isText: false)]
+        // Flux takes a value in quotes for a string.
+        guard let quoted = referencedValues.text?.wholeMatch(of: /(["'])(.*)\1/)?.2 else {
+            return [try Self.setting(path, to: referencedValues, isText: false)]
+        }
+        return [try Self.setting(path, to: Fragment.string(String(quoted)).node(at: path.location), isText: true)]
     }
 
     /// Values may be a mapping, or YAML in a string.

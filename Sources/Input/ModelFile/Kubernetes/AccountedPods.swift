@@ -1,6 +1,6 @@
 import InputFields
 import Kubernetes
-import Manifests
+package import Manifests
 import ModelSources
 import PodAnalysis
 import RedisCluster
@@ -125,6 +125,7 @@ struct AccountedPods: ClusterStage {
         let isReplicated: Bool = cluster.shape.isReplicated
         for (index, set) in pods.enumerated() {
             notes += set.linkNotes(among: pods, announcing: deployment.announced[index], isReplicated: isReplicated)
+            notes += set.restartNotes
             notes += PodAccount(set, keepsNodesConf: deployment.files[index].identity >= .worker).notes
         }
         let objects = ListedObject.all(in: directory.manifests.flatMap { $0.elements ?? [$0] })
@@ -134,6 +135,7 @@ struct AccountedPods: ClusterStage {
             policies.isNamespaceGuessed = true
         }
         notes += SelectingObjects(objects, deployment).notes
+        notes += UnrenderedChanges(objects, deployment, directory).notes
         doubtUnrenderedReleases(among: objects)
         doubtSpotUpgrades()
         doubtIncompletePatch()
@@ -220,7 +222,7 @@ struct AccountedPods: ClusterStage {
 
 extension ListedObject {
     /// OpenShift marks its Nodes, Namespaces and Pods, and has API groups of its own.
-    fileprivate var isFromOpenShift: Bool {
+    package var isFromOpenShift: Bool {
         let keys = ["labels", "annotations"].flatMap { node["metadata"]?[$0]?.entries ?? [] }.map(\.key)
         let openShiftPrefixes = [
             "node.openshift.io/", "machineconfiguration.openshift.io/", "openshift.io/scc", "openshift.io/sa.",

@@ -38,11 +38,18 @@ extension LoadedModel {
         }
     }
 
-    /// There is a kustomization among the manifests. It may give them a namespace and labels.
-    package var isKustomized: Bool {
-        (ignored.compactMap(\.first.file) + modelFiles.map(\.path)).contains {
-            Kustomization.names.contains(PathText.name(of: $0).lowercased())
+    /// The option that must replace one of Helm's placeholders before a text can be a fix; nil if it has none.
+    package func optionMissing(for text: String) -> String? {
+        let workloads: [YAMLNode] = editable.workloads.map(\.node)
+        guard !hasDump else { return nil }
+        // Helm's annotation has the same words as its placeholder.
+        if workloads.contains(where: { $0.mentions(HelmRelease.placeholder) }),
+            text.replacing("meta.helm.sh/" + HelmRelease.placeholder, with: "").contains(HelmRelease.placeholder)
+        {
+            return "--release"
         }
+        let isGuessed: Bool = generatedTexts.contains { $0.isOfChart && $0.namespace == nil } && !statesNamespace
+        return isGuessed && text.contains(/\.default\.svc|(?i:namespace)"?[:=] ?"?default\b/) ? "--namespace" : nil
     }
 
     /// Whether the input states the servers' namespace. If not, the user chooses it with `kubectl -n`.

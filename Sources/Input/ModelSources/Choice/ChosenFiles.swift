@@ -11,7 +11,7 @@ import SavedText
 /// (`.named`), then having the standard file name (`.usual`), then recognised by content (`.found`).
 struct ChosenFiles {
     private(set) var texts: FileTexts
-    /// The objects, in the namespaces that their kustomizations give them.
+    /// The objects that the cluster has or gets.
     private(set) var manifests: [YAMLNode] = []
     let unparsed: [(lines: [Substring], error: Diagnostic)]
     private(set) var reports: [ServerReport]
@@ -42,8 +42,8 @@ struct ChosenFiles {
         chooseConfiguration(log)
         resolveListing(log)
         found.usePodTable(for: &listing, &notes, log)
-        manifests = found.manifests.inKustomizedNamespaces(log)
-        found.manifests.warnOfUnlistedFiles(&notes)
+        manifests = found.deployedDocuments
+        found.warnOfUnlistedFiles(&notes)
         if let namespace = texts.inputFiles.namespace { place(in: namespace, log) }
         manifests += found.podsOfTable(among: manifests, &notes)
         manifests += found.workersOfTable(among: manifests, &notes)

@@ -1,5 +1,5 @@
 import InputFields
-import Manifests
+package import Manifests
 package import SavedText
 
 /// Decides which objects the servers can't be using, so that an error in one of those does not stop an answer.
@@ -28,7 +28,7 @@ package struct ObjectUse {
         "redis-server", "valkey-server", "cluster-enabled", "--cluster", "redis-trib",
     ]
 
-    init(_ objects: [ListedObject]) {
+    package init(_ objects: [ListedObject]) {
         var servers: [ListedObject] = objects.filter { $0.key.kind != "Pod" && Self.mayRunServers($0.node) }
         let members: [ListedObject] = servers.filter { !Self.isStandalone($0, among: objects) }
         let hasCluster: Bool = members.contains { !["Job", "CronJob"].contains($0.key.kind) }
@@ -84,6 +84,10 @@ package struct ObjectUse {
 
     private func isNamed(_ name: String) -> Bool {
         values.contains(name) || name.contains("dns") || serverNames.contains { name.contains("-\($0)-") }
+    }
+
+    package func mayAffectServers(_ object: YAMLNode) -> Bool {
+        !Self.idleKinds.contains(object["kind"]?.text ?? "") && mayUse(object)
     }
 
     func mayUse(_ object: YAMLNode) -> Bool {

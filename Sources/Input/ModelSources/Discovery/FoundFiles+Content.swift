@@ -44,10 +44,6 @@ extension FoundFiles {
     mutating func takeRehearseDocuments(_ documents: [YAMLNode], of file: SourceFile, _ claim: Claim) -> [YAMLNode] {
         var others: [YAMLNode] = []
         for (index, document) in documents.enumerated() {
-            if claim == .named, Kustomization.isOne(document, file.path) {
-                manifests.kustomizations.append((document, file.path))
-                continue
-            }
             if let composed = ComposeCluster(document, at: file.path) {
                 candidates.composed.append(composed)
                 if claim == .named { continue }

@@ -19,7 +19,7 @@ extension FoundFiles {
             hasManifestFolder ? manifests.root : path, limit: Self.fileLimit,
             except: hasManifestFolder ? [] : Self.reservedNames(in: path))
         if let problem = tree.problem { return log.add(problem) }
-        let kustomizedFiles = isRendered ? sourceFiles(in: tree) : readKustomizations(tree, log)
+        let kustomizedFiles = sourceFiles(in: tree, isRendered: isRendered)
         for folder in tree.charts where !isRendered {
             let chart = YAMLNode(firstOf: tree.path(folder) + "/Chart.yaml")
             skipUnrendered(.chart(in: folder, chart, tree))
@@ -30,20 +30,6 @@ extension FoundFiles {
         guard !manifests.exist else { return }
         manifests.exist = isRendered || !manifests.documents.isEmpty || !manifests.unrendered.isEmpty
         if manifests.exist { manifests.root = path } else { texts.unread = [] }
-    }
-
-    /// The files in the folders of charts and kustomizations, which are deployed only as part of their output. Saved
-    /// Nodes, CLUSTER NODES and Rehearse's own files are not among them.
-    private func sourceFiles(in tree: FileTree) -> Set<String> {
-        let isSource: Bool = tree.root != path && KustomizeBuild(path) != nil
-        let folders: [String] = isSource ? [""] : tree.charts + tree.kustomizations
-        let inside: [String] = tree.files.filter { file in folders.contains { $0.isEmpty || file.hasPrefix($0 + "/") } }
-        return Set(
-            inside.filter { name in
-                guard Self.mayHoldText(name), let file = try? SourceFile.read(tree.path(name)) else { return true }
-                return !file.text.contains(FileHeader.apiVersion) && !file.text.contains(/kind"?: "?Node\b/)
-                    && !PastedListing.isOne(file)
-            })
     }
 
     /// Parses the objects of a file with an error one by one, and records those that fail. Nil if that finds no error.
@@ -103,40 +89,6 @@ extension FoundFiles {
             let unusedDocuments = takeRehearseDocuments(documents, of: file, .found)
             if unusedDocuments.count == documents.count { texts.files[path] = nil }
         }
-    }
-
-    /// Returns the files that can't be read as they are, because a kustomization changes them.
-    /// The result includes the kustomization files themselves. They are recorded in `manifests` as plain or unrendered.
-    private mutating func readKustomizations(_ tree: FileTree, _ log: DiagnosticLog) -> Set<String> {
-        var kustomizations: [Kustomization] = []
-        for file in tree.files where Kustomization.names.contains(PathText.name(of: file).lowercased()) {
-            let path = tree.path(file)
-            let node = texts.documents(at: path, log).first
-            let source = texts.files[path]
-            let kustomization = Kustomization(node, at: file, tree)
-            kustomizations.append(kustomization)
-            texts.recordSkipped(path)
-            guard let node, !kustomization.needsRendering else { continue }
-            manifests.plainKustomizations.append((node, path))
-            texts.files[path] = source
-        }
-        let toRender = kustomizations.filter(\.needsRendering)
-        // A kustomization that is included by one that needs rendering can't be read as it is either.
-        var affected = toRender
-        var unaffected = kustomizations.filter { !$0.needsRendering }
-        while let index = unaffected.firstIndex(where: { other in affected.contains { $0.includes(other.file) } }) {
-            affected.append(unaffected.remove(at: index))
-        }
-        let outermost = toRender.filter { candidate in
-            !toRender.contains { $0.file != candidate.file && $0.includes(candidate.file) }
-        }
-        if let first = outermost.first ?? toRender.first {
-            let folders = outermost.isEmpty ? [first.folder] : outermost.map(\.folder)
-            skipUnrendered(.kustomization(first.file, in: folders, tree))
-        }
-        var excluded = Set(kustomizations.map(\.file))
-        excluded.formUnion(tree.files.filter { file in affected.contains { $0.includes(file) } })
-        return excluded
     }
 
     private mutating func readManifest(_ file: String, _ tree: FileTree, _ log: DiagnosticLog) {
@@ -213,7 +165,7 @@ extension FoundFiles {
         return ["kind:", "apiVersion:"].allSatisfy { key in file.lines.contains { $0.hasPrefix(key) } }
     }
 
-    private mutating func skipUnrendered(_ source: UnrenderedManifests) {
+    mutating func skipUnrendered(_ source: UnrenderedManifests) {
         manifests.unrendered.append(source)
         if let file = source.refusal.location.file { texts.files[file] = nil }
         let name = source.name.replacing(path + "/", with: "")

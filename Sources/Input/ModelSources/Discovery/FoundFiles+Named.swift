@@ -16,7 +16,7 @@ extension FoundFiles {
         var paths: [String] = []
         let recordings: [String] = clusterPaths.count > 1 ? clusterPaths.filter(RecordingFiles.areAt) : []
         let others: [String] = clusterPaths.filter { !recordings.contains($0) }
-        let folder: String? = Self.folder(expandedAs: clusterPaths)
+        let folder: String? = files.generatedTexts(for: others).isEmpty ? Self.folder(expandedAs: clusterPaths) : nil
         let arguments: [String] = (folder.map { [$0] } ?? others) + recordings.flatMap(RecordingFiles.paths)
         for path in arguments where !paths.contains(path) {
             paths.append(path)
@@ -34,12 +34,19 @@ extension FoundFiles {
                     instead: "pass only one directory, plus any extra files or folders of recordings (*.jsonl)")
             ])
         }
+        let renderings: [GeneratedText] = files.generatedTexts(for: paths)
         if let directory = directories.first {
-            self.init(directory, in: files, log: log)
+            self.init(directory, in: files, renderings: renderings, log: log)
         } else {
-            self.init(of: paths, in: files)
+            self.init(of: paths, in: files, renderings: renderings)
         }
-        for (path, kind) in zip(paths, kinds) where kind == .file { add(path, log) }
+        for (path, kind) in zip(paths, kinds) where kind == .file {
+            if files.generated[path] != nil || !isKustomized(path) { add(path, log) }
+        }
+        for addition in paths.flatMap({ files.additions[$0] ?? [] }) where !addition.file.text.isEmpty {
+            texts.files[addition.file.path] = addition.file
+            addDocuments(of: addition.file, log)
+        }
         if let path = input.demand { replaceDemand(by: path, log) }
         chooseHistory(input.history, in: directories.first, log)
     }
@@ -159,6 +166,10 @@ extension FoundFiles {
         if let chart = documents.first(where: { Self.isChart($0, path: file.path) }) {
             return log.add(UnrenderedManifests.chart(named: file.path, at: chart.location))
         }
+        if let kustomization = documents.first(where: { Kustomization.isOne($0, file.path) }) {
+            let folder: String = SourceFile.isPiped(file.path) ? "FOLDER" : PathText.folder(of: file.path)
+            return log.add(UnrenderedManifests.kustomization(in: folder, at: kustomization.location))
+        }
         let others = takeRehearseDocuments(documents, of: file, .named)
         if let unknownDocument = others.first(where: { $0["apiVersion"]?.text?.hasPrefix("rehearse/") ?? false }) {
             let kind = unknownDocument["kind"] ?? unknownDocument
@@ -167,8 +178,8 @@ extension FoundFiles {
                 "a model has an Environment, a Demand, Scenarios and ServerReports",
                 instead: "write one of these; pass an Experiment to rehearse sweep")
         }
-        let namespace = texts.inputFiles.generatedText(at: file.path)?.namespace
-        let objects = others.filter(Self.isObject).map { $0.placed(inNamespace: namespace) }
+        let rendering: GeneratedText? = texts.inputFiles.generatedText(at: file.path)
+        let objects = others.filter(Self.isObject).map { rendering?.placing($0) ?? $0 }
         if !objects.isEmpty {
             manifests.documents += ListedObject.apart(objects)
             manifests.exist = true

@@ -20,10 +20,10 @@ struct FoundFiles {
         var unrendered: [UnrenderedManifests] = []
         /// The documents that can't be parsed. Their errors count only if the servers may use them.
         var unparsed: [(lines: [Substring], error: Diagnostic)] = []
-        /// The kustomizations that are named or piped in.
-        var kustomizations: [(node: YAMLNode, path: String)] = []
-        /// The kustomizations in the directory whose manifests are read without rendering.
-        var plainKustomizations: [(node: YAMLNode, path: String)] = []
+        /// The objects beside a rendered kustomization that it does not list.
+        var unlisted: [YAMLNode] = []
+        /// The output of Helm and kustomize for this input.
+        var renderings: [GeneratedText] = []
     }
 
     /// The files of which a model has only one. `ChosenFiles` chooses among them.
@@ -57,14 +57,14 @@ struct FoundFiles {
     var path: String { texts.root.path }
 
     /// Starts without a directory. The files have yet to be added.
-    init(of files: [String], in inputFiles: InputFiles) {
+    init(of files: [String], in inputFiles: InputFiles, renderings: [GeneratedText]) {
         texts = FileTexts(of: ModelRoot(files: files, in: inputFiles), in: inputFiles)
-        manifests = ManifestFiles(root: ModelInput(files, files: inputFiles).location)
+        manifests = ManifestFiles(root: ModelInput(files, files: inputFiles).location, renderings: renderings)
     }
 
-    init(_ directory: String, in inputFiles: InputFiles, log: DiagnosticLog) {
+    init(_ directory: String, in inputFiles: InputFiles, renderings: [GeneratedText], log: DiagnosticLog) {
         texts = FileTexts(of: ModelRoot(directory: directory), in: inputFiles)
-        manifests = ManifestFiles(root: texts.root.path + "/kubernetes")
+        manifests = ManifestFiles(root: texts.root.path + "/kubernetes", renderings: renderings)
         let emptyEnvironmentPath: String? = readEnvironment(log)
         let hasManifestFolder: Bool = SourceFile.exists(manifests.root)
         let spec: YAMLNode? = candidates.environments.winner?.value["spec"]

@@ -3,15 +3,15 @@ import InputFields
 import OperatingSystem
 package import SavedText
 
-/// Everything that `kubectl kustomize` would load for a folder, through all of its bases.
+/// The files that `kubectl kustomize` would load for a folder, through all of its bases.
 package struct KustomizeBuild {
     package let folder: String
     /// The path of kustomization.yaml.
     package let file: String
-    /// The first reference that kustomize would download.
+    /// The first reference that looks remote. It only locates an error: kustomize runs without a network.
     package private(set) var remote: YAMLNode?
     /// The real paths of the local files, beginning with its own.
-    private(set) var files: [String] = []
+    package private(set) var files: [String] = []
 
     /// The fields that list the configurations of plugins, which may name further files.
     private static let pluginFields: Set<String> = ["generators", "transformers", "validators"]
@@ -28,30 +28,48 @@ package struct KustomizeBuild {
         load(folder, isPlugin: false)
     }
 
-    /// It is a Component, or has no source of workloads and only generates ConfigMaps and Secrets.
-    var isAddOn: Bool {
-        guard let node = YAMLNode(firstOf: file) else { return false }
-        let sources: [String] = ["resources", "bases", "components", "generators", "helmCharts"]
-        return node["kind"]?.text == "Component" || sources.allSatisfy { node[$0] == nil }
+    /// The kustomizations in a tree that no other one includes. A Component is deployed only as part of another.
+    static func outermost(among builds: [KustomizeBuild]) -> [KustomizeBuild] {
+        builds.filter { build in
+            YAMLNode(firstOf: build.file)?["kind"]?.text != "Component"
+                && !builds.contains { $0.includes(build) && !build.includes($0) }
+        }
     }
 
-    func includes(_ other: KustomizeBuild) -> Bool { files.dropFirst().contains(other.files[0]) }
+    package static func realPath(of file: String) -> String { URL(filePath: file).resolvingSymlinksInPath().path }
 
+    package var mentionsServers: Bool { ManifestSources.mentionsServers(files) }
+
+    private func includes(_ other: KustomizeBuild) -> Bool { files.dropFirst().contains(other.files[0]) }
+
+    /// Flux's object of the same kind may have the same file name.
     private static func file(in folder: String) -> String? {
         ["kustomization.yaml", "kustomization.yml", "Kustomization"].map { "\(folder)/\($0)" }
-            .first(where: SourceFile.exists)
+            .first { SourceFile.exists($0) && YAMLNode(firstOf: $0)?["spec"] == nil }
     }
 
     private mutating func load(_ path: String, isPlugin: Bool) {
         let kustomization: String? = Self.file(in: path)
         let file: String = kustomization ?? path
-        let realPath: String = URL(filePath: file).resolvingSymlinksInPath().path
+        let realPath: String = Self.realPath(of: file)
         guard !files.contains(realPath) else { return }
         files.append(realPath)
-        guard kustomization != nil || isPlugin else { return }
-        for document in (try? YAMLReader.documents(of: SourceFile.read(file))) ?? [] {
-            follow(document, under: "", in: PathText.folder(of: file), isPlugin: isPlugin)
+        guard kustomization != nil || isPlugin, let source = try? SourceFile.read(file) else { return }
+        // Kustomize accepts some text that is not YAML, such as a repeated key. Then any word may name a file.
+        let documents: [YAMLNode] = (try? YAMLReader.documents(of: source)) ?? [Self.words(of: source)]
+        for document in documents {
+            follow(document, under: "paths", in: PathText.folder(of: file), isPlugin: isPlugin)
         }
+    }
+
+    private static func words(of file: SourceFile) -> YAMLNode {
+        let words: [YAMLNode] = file.lines.enumerated().flatMap { index, line in
+            line.prefix { $0 != "#" }.split { $0.isWhitespace || ",[]{}\"'".contains($0) }.map { word in
+                YAMLNode(
+                    content: .scalar(String(word), .quoted), location: .file(file.path, line: index + 1, column: 1))
+            }
+        }
+        return YAMLNode(content: .sequence(words), location: .start(of: file.path))
     }
 
     private mutating func follow(_ node: YAMLNode, under field: String, in folder: String, isPlugin: Bool) {
@@ -69,8 +87,9 @@ package struct KustomizeBuild {
             }
         } else if text.contains(/:\/\/|^git::|^[\w.-]+@[\w.-]+[:\/]/) || text.lowercased().hasPrefix("github.com") {
             remote = remote ?? node
-        } else if FileKind(at: "\(folder)/\(text)") != .missing {
-            load("\(folder)/\(text)", isPlugin: isPlugin)
+        } else if let name = text.split(separator: "=").last, FileKind(at: "\(folder)/\(name)") != .missing {
+            // A generator names a file as `KEY=PATH`.
+            load("\(folder)/\(name)", isPlugin: isPlugin)
         }
     }
 }

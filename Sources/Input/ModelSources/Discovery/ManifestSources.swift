@@ -8,6 +8,8 @@ package import SavedText
 package struct ManifestSources {
     package private(set) var charts: [String] = []
     package private(set) var kustomizations: [KustomizeBuild] = []
+    /// The path itself is the chart or the kustomization.
+    package private(set) var isAtRoot: Bool = true
     /// The files of a folder, apart from those in charts.
     private var otherFiles: [String] = []
 
@@ -29,12 +31,11 @@ package struct ManifestSources {
     private mutating func search(_ root: String) {
         if SourceFile.exists(root + "/Chart.yaml") { return charts.append(root) }
         if let build = KustomizeBuild(root) { return kustomizations.append(build) }
+        isAtRoot = false
         let tree = FileTree(root, limit: FoundFiles.fileLimit)
         guard tree.problem == nil else { return }
         let builds: [KustomizeBuild] = tree.kustomizations.compactMap { KustomizeBuild(tree.path($0)) }
-        kustomizations = builds.filter { build in
-            !build.isAddOn && !builds.contains { $0.includes(build) } && Self.mentionsServers(build.files)
-        }
+        kustomizations = KustomizeBuild.outermost(among: builds)
         charts = tree.charts.map(tree.path).filter { chart in
             let files: [String] = (try? FileManager.default.subpathsOfDirectory(atPath: chart)) ?? []
             return YAMLNode(firstOf: chart + "/Chart.yaml")?["type"]?.text != "library"
@@ -43,7 +44,7 @@ package struct ManifestSources {
         otherFiles = tree.files.filter { file in !tree.charts.contains { file.hasPrefix($0 + "/") } }.map(tree.path)
     }
 
-    private static func mentionsServers(_ files: [String]) -> Bool {
+    static func mentionsServers(_ files: [String]) -> Bool {
         files.contains { file in (try? SourceFile.read(file)).map { ObjectUse.namesProduct($0.text) } ?? false }
     }
 

@@ -29,19 +29,15 @@ package struct UnrenderedManifests {
                     + "helm get manifest RELEASE prints the manifests"))
     }
 
-    /// - Parameter folders: the folders whose kustomizations no other one includes. The first is rendered.
-    static func kustomization(_ file: String, in folders: [String], _ tree: FileTree) -> UnrenderedManifests {
-        let name = folders[0].split(separator: "/").last.map(String.init) ?? "kustomized"
-        let target = ShellArgument.quoted(unusedFileName(fileNameStem(name), tree))
-        let otherFolders = folders.dropFirst().map { ShellArgument.quoted(tree.path($0)) }
-        return UnrenderedManifests(
-            name: "kustomization \(tree.path(folders[0]))",
-            refusal: Diagnostic(
-                at: .start(of: tree.path(file)), "a kustomization that is not rendered",
-                "it modifies the manifests that it lists",
-                instead: "run kubectl kustomize \(ShellArgument.quoted(tree.path(folders[0]))) > \(target)"
-                    + (otherFolders.isEmpty
-                        ? "" : " (or with \(otherFolders.joined(separator: " or ")), whichever is deployed)")))
+    static func kustomization(_ build: KustomizeBuild) -> UnrenderedManifests {
+        UnrenderedManifests(
+            name: "kustomization \(build.folder)", refusal: kustomization(in: build.folder, at: .start(of: build.file)))
+    }
+
+    static func kustomization(in folder: String, at location: InputLocation) -> Diagnostic {
+        Diagnostic(
+            at: location, "a kustomization that is not rendered", "only kustomize can tell which objects it deploys",
+            instead: "run kubectl kustomize \(ShellArgument.quoted(folder)) | rehearse -")
     }
 
     static func template(at location: InputLocation, _ file: String, _ tree: FileTree) -> UnrenderedManifests {
@@ -98,13 +94,6 @@ package struct UnrenderedManifests {
             return .file(file.path, line: index + 1, column: column)
         }
         return nil
-    }
-
-    /// Reduces a text to at most 50 lowercase letters, digits and hyphens, for use in a suggested file name.
-    private static func fileNameStem(_ text: String) -> String {
-        let name = text.lowercased().map { $0.isASCII && ($0.isLetter || $0.isNumber) ? $0 : "-" }
-        let trimmed = String(name).split(separator: "-").joined(separator: "-").prefix(50)
-        return trimmed.isEmpty ? "redis" : String(trimmed)
     }
 
     /// A manifest file name that is not in use yet.

@@ -258,8 +258,8 @@ package struct ChangedFiles: Sendable {
         while let file = files.first {
             files.removeAll { $0.path == file.path }
             var filePatches = changed.filter { $0.node.location.file == file.path }.map(\.patch)
-            // The namespace may be the kustomization's or the command line's, and not the file's.
-            for index in filePatches.indices where loaded.isKustomized || loaded.editable.hasNamespaceOption {
+            // The namespace may be the command line's, and not the file's.
+            for index in filePatches.indices where loaded.editable.hasNamespaceOption {
                 filePatches[index][at: ["metadata", "namespace"]] = nil
             }
             let neighbour = first.flatMap { ObjectKey($0) }
@@ -283,12 +283,12 @@ package struct ChangedFiles: Sendable {
         if let (path, text) = configuration { texts[path] = text }
     }
 
-    /// Whether applying the whole file is safe. Nodes and Rehearse's own documents only describe the cluster, a Secret
-    /// may hold a placeholder, and kustomize changes the objects first.
+    /// Whether applying the whole file is safe. Nodes and Rehearse's own documents only describe the cluster, and a
+    /// Secret may hold a placeholder.
     private func isApplicable(_ file: SourceFile) -> Bool {
         let objects = loaded.editable.objects(inFile: file.path)
         return !objects.contains { ["Node", "Secret"].contains($0.key.kind) || $0.isLive }
-            && !file.text.contains(FileHeader.apiVersion) && !loaded.isKustomized
+            && !file.text.contains(FileHeader.apiVersion)
     }
 
     /// The edited redis.conf, if there is one next to the manifests.
@@ -370,7 +370,9 @@ package struct ChangedFiles: Sendable {
         }
         lines += directEdits.lines(template: template)
         lines += added.keys.sorted().map { "# --patch FOLDER writes FOLDER/\($0)" }
-        return lines + omissions.flatMap { ["# by hand: \($0.why)"] + $0.lines }
+        lines += omissions.flatMap { ["# by hand: \($0.why)"] + $0.lines }
+        guard let option = loaded.optionMissing(for: lines.joined(separator: "\n")) else { return lines }
+        return ["# add \(option) NAME to see this change, which contains that name"]
     }
 }
 

@@ -22,12 +22,18 @@ package struct GuessedNamespace {
                 && (object.key.isWorkload || ObjectUse.mayRunServers(object.node))
         }
         guard let owner, !owner.isLive else { return nil }
-        // Without --namespace, Helm fills in "default".
+        guard owner.key.namespace == nil else { return nil }
         let rendered: GeneratedText? = owner.node.location.file.flatMap(directory.inputFiles.generatedText)
-        let isHelmDefault: Bool = directory.hasRenderedChart && rendered != nil && rendered?.namespace == nil
-        guard owner.key.namespace == nil || isHelmDefault else { return nil }
         for object in objects {
-            let named: String? = object.key.namespace ?? object.node["spec"]?["claimRef"]?["namespace"]?.text
+            let claimed: String? = object.node["spec"]?["claimRef"]?["namespace"]?.text
+            let named: String? = object.key.kind == "Namespace" ? object.key.name : object.key.namespace ?? claimed
+            // A policy that is written for the guessed namespace must not count as evidence either.
+            let isWrittenForGuess: Bool =
+                rendered != nil && object.key.kind == "NetworkPolicy"
+                && object.node.location.file.flatMap(directory.inputFiles.generatedText) == nil
+            if named == "default", isWrittenForGuess, Self.wouldApply(object, to: deployment) {
+                doubt(object.key.reference, in: "default", object)
+            }
             guard let named, named != "default", Self.wouldApply(object, to: deployment),
                 !objects.contains(where: {
                     $0.key.namespace == named && $0.key.isWorkload && $0.key.name == owner.key.name
@@ -66,7 +72,17 @@ package struct GuessedNamespace {
                 && !deployment.objects.configMaps.contains { $0.name == name && $0.namespace == "default" }
         case "PersistentVolume":
             return sets.flatMap { $0.claims(ordinal: 0) }.contains { $0.name == spec?["claimRef"]?["name"]?.text }
-        default: return false
+        case "Namespace":
+            // A mesh adds its proxy to all pods in the namespace.
+            return ["labels", "annotations"].flatMap { object.node["metadata"]?[$0]?.entries ?? [] }.contains {
+                $0.key.contains(/inject|istio\.io\//) && !["false", "disabled", "none"].contains($0.value.text)
+            }
+        default:
+            // A policy of a mesh or a network plugin, or an autoscaler.
+            guard SelectingObjects.isUnmodelled(object),
+                let moved = ListedObject.all(in: [object.node.setting(["metadata", "namespace"], to: nil)]).first
+            else { return false }
+            return moved.selectsServers(of: deployment, labels: deployment.serverLabels)
         }
     }
 }

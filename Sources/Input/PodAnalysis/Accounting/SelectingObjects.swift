@@ -32,15 +32,17 @@ package struct SelectingObjects {
     package init(_ objects: [ListedObject], _ deployment: KubernetesDeployment) {
         self.deployment = deployment
         labels = deployment.serverLabels
-        for object in objects
-        where !Self.modelledKinds.contains(object.key.kind) && !NetworkPolicies.isKubernetesPolicy(object) {
-            guard !Self.isHarmless(object), object.selectsServers(of: deployment, labels: labels) else { continue }
+        for object in objects where Self.isUnmodelled(object) && object.selectsServers(of: deployment, labels: labels) {
             notes.doubt(
                 object.key.reference,
                 "\(object.key.kind) \(object.key.name) may apply to the servers, and is not modelled",
                 of: object.key.reference, at: object.node.location)
         }
         warnOfIdleSelectors(objects)
+    }
+
+    static func isUnmodelled(_ object: ListedObject) -> Bool {
+        !modelledKinds.contains(object.key.kind) && !NetworkPolicies.isKubernetesPolicy(object) && !isHarmless(object)
     }
 
     fileprivate static func isHarmless(_ object: ListedObject) -> Bool {

@@ -48,13 +48,13 @@ struct PatchFolderTests {
         #expect(copies.output == "fix/all.yaml\n")
     }
 
-    @Test("For manifests that kustomize places, the plan needs the namespace, and applies no whole file")
+    @Test("For manifests that kustomize places, the plan has their namespace, and applies no whole file")
     func kustomizedManifests() throws {
         let files = [
             "base/all.yaml": Self.manifests(), "base/kustomization.yaml": "namespace: a\nresources: [all.yaml]",
         ]
         let plan = try plan("rehearse run base", files: files)
-        #expect(plan.kubernetes?.asksForNamespace == true && plan.change?.manifests == [])
+        #expect(plan.kubernetes?.namespace == "a" && plan.change?.manifests == [])
     }
 
     @Test("A kustomize component finds its object whether or not the chart renders a namespace")
@@ -66,15 +66,15 @@ struct PatchFolderTests {
         #expect(result.output.contains("kustomize/helm.sh upgrade carts") && !result.output.contains("--patch-file"))
     }
 
-    @Test("A chart that was rendered without a release name gets no step with a made-up name")
+    @Test("A chart that was rendered without a release name gets no fix with a made-up name")
     func unknownRelease() throws {
         let rendered = Self.release(isKnown: true).replacing(
             ", annotations: {meta.helm.sh/release-name: carts}", with: ""
         )
         .replacing(/, uid: [ab]/, with: "").replacing(
             "{name: redis, namespace", with: "{name: release-name-redis, namespace")
-        let plan = try plan("rehearse run all.yaml", files: ["all.yaml": rendered])
-        #expect(plan.unverifiable != nil && plan.change?.release != nil && !"\(plan)".contains("release-name"))
+        let result = try run("rehearse run all.yaml \(Self.hook); ! test -e fix", files: ["all.yaml": rendered])
+        #expect(result.status == 0 && result.errors.contains("--release NAME"), "\(result)")
     }
 
     @Test("The plan has the release, version, namespace and context that were read")
