@@ -166,7 +166,7 @@ package struct OverviewHeadline {
             return "; but all servers are on one host"
         }
         if accepted.contains(.loseZone) || ignoresZones { return "" }
-        if study.verdict(of: .loseZone).needs.contains(where: [.zones, .storageZone].contains) {
+        if study.verdict(of: .loseZone).needs.contains(where: { $0 == .zones || $0 == .storageZone }) {
             return "; the loss of a zone is undecided"
         }
         return remark(on: .loseZone) == nil ? "" : "; but all servers are in one zone"

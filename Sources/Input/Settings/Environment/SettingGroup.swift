@@ -158,7 +158,7 @@ package struct SettingGroup: Sendable {
         SettingGroup(
             title: "NFS", prefix: "environment.nfs.",
             settings: [
-                "server": "`single` for one host, `redundant` for a service that fails over, or `auto` to detect it.",
+                "server": "`single`, `outside`, `redundant` or `auto`: see [Models](models.md#the-nfs-server).",
                 "version": "`4.1` or `3`.",
                 "export": "`sync` or `async`.",
                 "rtt": "A round trip to the NFS server.",
