@@ -504,7 +504,7 @@ let package = Package(
         module(
             "Apply",
             [
-                "InputFields", "JSON", "Kubernetes", "LiveCluster", "LiveModel", "Manifests", "ModelFile",
+                "InputFields", "JSON", "Kubernetes", "LiveCluster", "Manifests", "ModelFile",
                 "ModelSources",
                 "OperatingSystem", "Patching", "RESP", "RedisClient", "RedisCluster", "RedisText", "Rollouts",
                 "Runbook", "SavedText", "SystemModel", "Wording",

@@ -70,9 +70,13 @@ package struct PatchLayout {
     // MARK: Copies of the user's files
 
     /// If only the user's own files change, the unchanged files are copied too, so that the folder is a complete model.
+    /// That is not done if one of them has a secret.
     private mutating func addCopies(_ changed: ChangedFiles) {
         let paths = paths
-        index.isWholeModel = changed.isUserFilesOnly
+        let secrets: KnownSecrets = loaded.secrets
+        index.isWholeModel =
+            changed.isUserFilesOnly
+            && !loaded.fileTexts.contains { name, text in changed.texts[name] == nil && secrets.occur(in: text) }
         for (name, text) in loaded.fileTexts {
             let path = paths[name] ?? name
             if let edited = changed.texts[name] {

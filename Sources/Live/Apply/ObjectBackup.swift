@@ -1,6 +1,6 @@
-import LiveModel
 import Manifests
 import Patching
+import RedisText
 import Rollouts
 import SystemModel
 

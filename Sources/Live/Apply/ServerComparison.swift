@@ -1,4 +1,3 @@
-import LiveModel
 import RedisCluster
 import RedisText
 import Rollouts

@@ -23,7 +23,9 @@ enum KeptFields {
         case "PersistentVolume": fields = volume
         case "StorageClass": fields = storageClass
         case "Node": fields = node
-        case "Namespace": fields = [:]
+        case "HorizontalPodAutoscaler": fields = ["spec": "scaleTargetRef"]
+        case "VerticalPodAutoscaler": fields = ["spec": "targetRef updatePolicy"]
+        case "Namespace", "UnlistedObjects": fields = [:]
         default: return nil
         }
         return "apiVersion kind" + ["metadata": metadata] + fields

@@ -24,6 +24,13 @@ package struct KubernetesObjects: Sendable {
     ]
     /// Fewer users may list these kinds, and models work without them.
     static let clusterKinds = ["nodes", "namespaces", "persistentvolumes", "storageclasses.storage.k8s.io"]
+    /// The second kind exists only if its controller is installed.
+    static let autoscalerKinds = ["horizontalpodautoscalers.autoscaling", "verticalpodautoscalers.autoscaling.k8s.io"]
+    /// Tells the model that the namespace may have NetworkPolicies. `kubectl rehearse` writes the same object.
+    private static let unlistedPolicies: JSONObject = [
+        "apiVersion": .text("kubectl.rehearse/v1"), "kind": .text("UnlistedObjects"),
+        "metadata": JSONValue(fields: ["name": .text("networkpolicies")]),
+    ]
     private static let timeout = Duration.seconds(60)
 
     /// - Parameters:
@@ -69,9 +76,8 @@ package struct KubernetesObjects: Sendable {
         // forecast is merely more cautious.
         let component = "app.kubernetes.io/component=\(FailbackJob.component)"
         items += (try? list(["cronjobs.batch"], namespaceOption + ["--selector", component])) ?? []
-        // The Role of an older Rehearse installation may not allow this. That is harmless, because the running cluster
-        // proves that no policy separates its servers.
-        items += (try? list(["networkpolicies.networking.k8s.io"], namespaceOption)) ?? []
+        items += (try? list(["networkpolicies.networking.k8s.io"], namespaceOption)) ?? [unlistedPolicies]
+        for kind in autoscalerKinds { items += (try? list([kind], namespaceOption)) ?? [] }
         add(clusterKinds, [])
         return KubernetesObjects(items, selected: Set(servers.map(\.name)), problems: problems)
     }

@@ -1,5 +1,6 @@
 import JSON
 import PodAnalysis
+import RedisText
 
 /// Reduces the objects of a namespace to the ones that the model reads, and to the fields in `KeptFields`.
 struct ObjectFilter {
@@ -44,7 +45,7 @@ struct ObjectFilter {
         items.contains { ["StatefulSet", "Deployment"].contains($0.kind) && serverObjects.contains($0.reference) }
     }
 
-    /// - Parameter password: the password that the servers accept. `Redactor.remember` decides where it is removed.
+    /// - Parameter password: the password that the servers accept.
     ///
     /// - Returns: the filtered objects, without PersistentVolumes that are claimed from other namespaces.
     func objects(without password: String?) -> [JSONObject] {
@@ -56,8 +57,19 @@ struct ObjectFilter {
             let object = KeptFields.of(item.kind, isOfServers: isOfServers)?.filter(item)
             return isOfServers ? object : object.map { addingControllerHints(of: item, to: $0) }
         }
-        var texts = ServerTexts(kept, isOfServers: { serverObjects.contains($0.reference) }, password: password)
+        var texts = ServerTexts(
+            kept, isOfServers: { serverObjects.contains($0.reference) },
+            passwords: [password].compactMap(\.self) + namedSecrets)
         return texts.cleaned()
+    }
+
+    /// The values under the names of secrets in any object, even one that is left out, such as an application's pod.
+    private var namedSecrets: [String] {
+        let variables = items.flatMap(\.containers).flatMap { $0.objects("env") }.map {
+            (key: $0.string("name"), value: $0.string("value"))
+        }
+        let entries = items.filter { $0.kind == "ConfigMap" }.flatMap { $0.object("data").compactMapValues(\.string) }
+        return (variables + entries).filter { SecretNames.holdsSecret($0.key, value: $0.value) }.map(\.value)
     }
 
     // MARK: Ownership

@@ -1,3 +1,5 @@
+import RedisText
+
 /// Finds the places in one line of a script or a configuration file where a password may be written.
 ///
 /// `all` combines three searches: ACL rules, URLs, and values that follow a word such as `requirepass` or `-a`.

@@ -1,4 +1,6 @@
 import PodAnalysis
+import RedisText
+import SavedText
 
 /// Replaces the passwords in commands, scripts and configuration files, and keeps their syntax intact. References such
 /// as `$REDIS_PASSWORD` stay, because they tell the model how to log in.
@@ -11,7 +13,9 @@ struct Redactor {
     /// Variables that were found in the place of a password, whatever their names.
     private var secretVariables: Set<String> = []
     /// Passwords that are removed wherever they appear.
-    private var passwords: Set<String> = []
+    private(set) var passwords = KnownSecrets()
+    /// The values that were found in the place of a password, and their numbers once `numberPasswords` has run.
+    private var literals: [String: Int] = [:]
     /// The results since the last finding. All pods of a workload have the same texts.
     private var cache: [String: String] = [:]
 
@@ -19,6 +23,24 @@ struct Redactor {
 
     /// Increases when a text reveals something that may change the result for other texts.
     var findingCount: Int { secretVariables.count + passwords.count }
+
+    /// Gives different passwords different placeholders from now on, so that the model still sees a wrong one. That is
+    /// not done if one has characters that could be written in several ways.
+    mutating func numberPasswords() {
+        guard literals.count > 1, !literals.keys.contains(where: { $0.contains(where: "\\\"'`$% ".contains) }) else {
+            return
+        }
+        // The order of the digests reveals nothing about the passwords.
+        let ordered: [String] = literals.keys.sorted { SHA256.digits(of: Array($0.utf8)) < SHA256.digits(of: Array($1.utf8)) }
+        for (index, value) in ordered.enumerated() { literals[value] = index + 1 }
+        cache = [:]
+    }
+
+    private mutating func placeholder(for value: String) -> String {
+        let number: Int = literals[value] ?? 0
+        literals[value] = number
+        return number == 0 ? ImportedText.placeholder : "\(ImportedText.placeholder)-\(number)"
+    }
 
     func isSecret(name: String, value: String) -> Bool {
         secretVariables.contains(name) || SecretNames.isSecret(name, value: value)
@@ -28,8 +50,8 @@ struct Redactor {
     mutating func redact(value: String, of name: String) -> String {
         if SecretNames.isBoolean(value), !secretVariables.contains(name) { return value }
         guard isLiteral(value) else { return redact(value) }
-        if name.lowercased().contains("pass") { remember(value) }
-        return ImportedText.placeholder
+        remember(value)
+        return placeholder(for: value)
     }
 
     /// Redacts a command whose words are already split.
@@ -43,15 +65,18 @@ struct Redactor {
             let followsOption = previous.hasPrefix("-") && !previous.contains { $0 == "=" || $0 == " " }
             let isAuthArgument = authIndex.map { index > $0 } ?? false
             if SecretNames.isDirective(previous) || (isClient && previous == "-a") || isAuthArgument {
-                return isLiteral(word) ? ImportedText.placeholder : redact(word)
+                guard isLiteral(word) else { return redact(word) }
+                // AUTH may have a user's name first.
+                if !isAuthArgument || index == arguments.count - 1 { remember(word) }
+                return placeholder(for: word)
             }
-            // The empty name keeps the value from being remembered as a password.
             if followsOption, SecretNames.isSecret(previous, value: word) { return redact(value: word, of: "") }
             // After the user's name in an ACL rule, these signs introduce a password or its hash.
             if index > aclKeywordIndex + 1, let sign = word.first, "><#!".contains(sign),
                 isLiteral("\(word.dropFirst())")
             {
-                return "\(sign)\(ImportedText.placeholder)"
+                remember(String(word.dropFirst()))
+                return "\(sign)\(placeholder(for: String(word.dropFirst())))"
             }
             guard let option = word.wholeMatch(of: /(?s)(?<name>-[\w.-]+)=(?<value>.*)/)?.output,
                 SecretNames.isSecret(String(option.name), value: String(option.value))
@@ -68,10 +93,7 @@ struct Redactor {
         if result.contains("PRIVATE KEY-----") {
             result.replace(/(?s)(PRIVATE KEY-----\s*).+?(\s*-----END)/) { "\($0.1)\(ImportedText.placeholder)\($0.2)" }
         }
-        // Longest first, in case one password contains another.
-        for password in passwords.sorted(by: { ($0.count, $0) > ($1.count, $1) }) {
-            result = result.replacing(password, with: ImportedText.placeholder)
-        }
+        result = passwords.scrubbed(result, with: ImportedText.placeholder)
         if findingCount == earlierFindingCount { cache[text] = result }
         return result
     }
@@ -93,9 +115,13 @@ struct Redactor {
         var result = String.UnicodeScalarView()
         var position = 0
         for range in PasswordLocator(line, secretVariables: secretVariables).all where range.lowerBound >= position {
-            guard isLiteral(String(String.UnicodeScalarView(line[range]))) else { continue }
+            let value = String(String.UnicodeScalarView(line[range]))
+            guard isLiteral(value) else { continue }
+            if Self.isCertain(value, after: String(String.UnicodeScalarView(line[..<range.lowerBound]))) {
+                remember(value)
+            }
             result.append(contentsOf: line[position..<range.lowerBound])
-            result.append(contentsOf: ImportedText.placeholder.unicodeScalars)
+            result.append(contentsOf: placeholder(for: value).unicodeScalars)
             position = range.upperBound
         }
         result.append(contentsOf: line[position...])
@@ -133,11 +159,22 @@ struct Redactor {
         definedVariables.contains(name) || name == name.uppercased() && (name.contains("_") || name.contains("PASS"))
     }
 
-    /// Adds a password to those that are removed everywhere, unless it is short or plain. A password such as "redis"
-    /// may also be a harmless word of a script, so it is replaced only where a password is expected.
+    /// The locator also takes words of prose and of code, which must stay in other places. So a value that has only
+    /// letters counts only after a directive or a login option, outside of comments.
+    private static func isCertain(_ value: String, after start: String) -> Bool {
+        guard !value.contains(where: \.isWhitespace) else { return false }
+        if value.count >= 8, value.contains(where: \.isNumber), value.contains(where: \.isLetter) { return true }
+        let words: [Substring] = start.split { $0.isWhitespace || "\"'".contains($0) }
+        guard let last = words.last, words[0].first != "#" else { return false }
+        if last == "-a" || last == ">" || SecretNames.isDirective(String(last.drop { $0 == "-" })) { return true }
+        return last.hasSuffix("=") && last.lowercased().contains("pass")
+    }
+
+    /// Adds a password to those that are removed everywhere.
     private mutating func remember(_ password: String) {
-        let isPlain = password.allSatisfy { $0.isLowercase || "-_".contains($0) }
-        guard password.count >= (isPlain ? 16 : 8), !ImportedText.placeholder.contains(password) else { return }
-        if passwords.insert(password).inserted { cache = [:] }
+        guard !password.contains(ImportedText.placeholder) else { return }
+        let earlierCount: Int = passwords.count
+        passwords.insert(password)
+        if passwords.count != earlierCount { cache = [:] }
     }
 }

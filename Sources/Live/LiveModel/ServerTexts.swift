@@ -1,6 +1,8 @@
 import JSON
 import PodAnalysis
 import RedisCluster
+import RedisText
+import SavedText
 
 /// Cleans the free text of the servers' own objects: commands, variables, and the ConfigMaps that their pods use.
 ///
@@ -26,10 +28,10 @@ struct ServerTexts {
         "EXTERNAL_CONFIG_FILE", "PATH", "HOME", "TZ",
     ]
 
-    init(_ objects: [JSONObject], isOfServers: @escaping (JSONObject) -> Bool, password: String?) {
+    init(_ objects: [JSONObject], isOfServers: @escaping (JSONObject) -> Bool, passwords: [String]) {
         self.objects = objects
         self.isOfServers = isOfServers
-        redactor = Redactor(passwords: [password].compactMap(\.self))
+        redactor = Redactor(passwords: passwords)
         var texts: Set<String> = []
         for object in objects where isOfServers(object) {
             mountedMaps.formUnion(object.pod.all("configMap").map { $0.string("name") })
@@ -73,9 +75,22 @@ struct ServerTexts {
     mutating func cleaned() -> [JSONObject] {
         while true {
             let earlierFindings = redactor.findingCount
-            let result = objects.compactMap { clean($0) }
-            if redactor.findingCount == earlierFindings { return result }
+            for object in objects { _ = clean(object) }
+            if redactor.findingCount == earlierFindings { break }
         }
+        redactor.numberPasswords()
+        let result: [JSONObject] = objects.compactMap { clean($0) }
+        return result.map { scrubbed(fields: $0) }
+    }
+
+    /// Removes the known passwords from all other fields, such as labels and volumes' attributes.
+    private func scrubbed(fields: JSONObject) -> JSONObject { fields.mapValues(scrubbed) }
+
+    private func scrubbed(_ value: JSONValue) -> JSONValue {
+        if case .list(let elements) = value { return .list(elements.map(scrubbed)) }
+        if let fields = value.fields { return JSONValue(fields: scrubbed(fields: fields)) }
+        guard let text = value.string else { return value }
+        return .text(redactor.passwords.scrubbed(text, with: ImportedText.placeholder, isFreeText: false))
     }
 
     private mutating func clean(_ object: JSONObject) -> JSONObject? {

@@ -84,6 +84,9 @@ struct KubernetesObjectsTests {
             #expect(mode == 0o600, "\(name)")
         }
         try Data().write(to: URL(filePath: "\(path)/kubernetes/mine.yaml"))
+        try ModelFolder(path, replaces: true).write(files)
+        #expect(FileManager.default.fileExists(atPath: "\(path)/kubernetes/mine.yaml"))
+        try FileManager.default.removeItem(atPath: "\(path)/\(ImportRecord.fileName)")
         #expect(throws: ModelFolder.Failure.self) { try ModelFolder(path, replaces: true) }
     }
 }

@@ -1,6 +1,7 @@
 import Foundation
 import InputFields
 import JSON
+import Kubernetes
 import ModelFile
 import Patching
 import RedisCluster
@@ -32,6 +33,21 @@ struct ObjectFilterTests {
     func secrets() throws {
         let text = try filtered(SharedNamespace.items())
         #expect(text.matches(of: /leak[\w-]*/).map(\.output) == [])
+    }
+
+    @Test("An autoscaler of the servers, and policies that kubectl may not list, leave events undecided")
+    func unsimulatedObjects() throws {
+        let items = try SharedNamespace.items()
+        let name: String = try #require(try model(filtered(items)).model.kubernetes?.roster.sets.first?.name)
+        let added: String = """
+            [{"apiVersion": "autoscaling/v2", "kind": "HorizontalPodAutoscaler", "metadata": {"name": "up"},
+              "spec": {"scaleTargetRef": {"name": "\(name)"}}},
+             {"apiVersion": "kubectl.rehearse/v1", "kind": "UnlistedObjects", "metadata": {"name": "networkpolicies"}}]
+            """
+        let objects: [JSONObject] = try #require(try JSONValue(parsing: ArraySlice(added.utf8)).objects)
+        let unread: [UnreadItem] = try model(filtered(items + objects)).model.evidence.unread
+        #expect(unread.contains { $0.id == "horizontalpodautoscaler/up" && $0.scope == .everything })
+        #expect(unread.contains { $0.id == "networkpolicies" && $0.scope == .restarts })
     }
 
     @Test("The filtered objects give the same model as the whole dump")
@@ -85,7 +101,8 @@ struct ObjectFilterTests {
         let text = try String(contentsOf: package.appending(path: "packaging/watch/kubernetes.yaml"), encoding: .utf8)
         let granted = text.matches(of: /resources: \[(.*)\]/).flatMap { $0.1.split(separator: ", ") }
         let listed =
-            KubernetesObjects.namespacedKinds + KubernetesObjects.clusterKinds + ["cronjobs", "networkpolicies"]
+            KubernetesObjects.namespacedKinds + KubernetesObjects.clusterKinds + KubernetesObjects.autoscalerKinds
+            + ["cronjobs", "networkpolicies"]
         #expect(granted.sorted() == listed.map { $0.prefix { $0 != "." } }.sorted())
         #expect(Set(text.matches(of: /verbs: (.*)/).map(\.1)) == ["[list]"])
     }

@@ -69,7 +69,7 @@ struct RedactorTests {
         #expect(redactor.redact(arguments: words.map(\.input)) == words.map(\.expected))
     }
 
-    @Test("The servers' password is removed anywhere, unless it is a plain word")
+    @Test("The servers' password is removed anywhere, unless it is a common word")
     func knownPassword() {
         var redactor = Redactor(passwords: ["Xy7-long-one", "redis"])
         #expect(redactor.redact("echo Xy7-long-one | redis-cli") == "echo replaced-by-rehearse | redis-cli")

@@ -2,6 +2,7 @@ import InputFields
 import Kubernetes
 import Manifests
 import ModelSources
+import RedisText
 import SavedText
 import SystemModel
 
@@ -26,6 +27,10 @@ struct InputAccount {
         findProofs(in: facts.directory)
         recordDefects()
         recordUnreadItems()
+        let secrets = KnownSecrets(
+            in: ListedObject.all(in: facts.directory.manifests),
+            directives: facts.conf.others.map { ($0.name, $0.arguments) })
+        secrets.scrub(&notes, &model.evidence)
     }
 
     private mutating func findProofs(in directory: ModelDirectory) {

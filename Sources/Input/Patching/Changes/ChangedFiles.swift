@@ -277,7 +277,8 @@ package struct ChangedFiles: Sendable {
         patches = changed.filter { !applicable.contains($0.node.location.file ?? "") }.map(\.patch)
         objects = areNewObjectsInApplicableFile ? [] : direct.added
         // The patch of the failback job (a CronJob) is exempt, because Rehearse generates all of its text.
-        guard !patches.contains(where: { $0["kind"]?.text != "CronJob" && $0.hasLiteralPassword }) else {
+        let secrets: KnownSecrets = loaded.secrets
+        guard !patches.contains(where: { $0["kind"]?.text != "CronJob" && $0.hasPassword(orAnyOf: secrets) }) else {
             throw UnsafeEdit("a patch would have to repeat a password that is written next to it")
         }
         if let (path, text) = configuration { texts[path] = text }
@@ -321,7 +322,8 @@ package struct ChangedFiles: Sendable {
 
     /// The equivalents that may be written to a file.
     package var equivalentsWithoutPasswords: (patches: [Fragment], objects: [Fragment]) {
-        (equivalents.patches.filter { !$0.hasLiteralPassword }, equivalents.objects)
+        let secrets: KnownSecrets = loaded.secrets
+        return (equivalents.patches.filter { !$0.hasPassword(orAnyOf: secrets) }, equivalents.objects)
     }
 
     /// Whether a patch is for a custom resource that is not among the input.

@@ -1,5 +1,6 @@
 import Manifests
 package import ModelFile
+import SavedText
 package import SystemModel
 
 /// A model's objects after a change, whoever owns them.
@@ -9,9 +10,11 @@ package struct EditedObjects {
     }
 
     private var editor: ObjectEditor
+    private let secrets: KnownSecrets
 
     package init(_ change: FileChange, of loaded: LoadedModel) throws(Refusal) {
         editor = ObjectEditor(loaded)
+        secrets = loaded.secrets
         do throws(UnsafeEdit) {
             for edit in change.edits { try editor.apply(edit) }
         } catch {
@@ -24,7 +27,7 @@ package struct EditedObjects {
     /// The text of the redis.conf beside the manifests; nil if there is none.
     package var configuration: String? { editor.configuration }
 
-    package var hasLiteralPassword: Bool { manifests.contains(where: \.hasLiteralPassword) }
+    package var hasLiteralPassword: Bool { manifests.contains { $0.hasPassword(orAnyOf: secrets) } }
 
     /// The changed and the new objects, without the fields that the API server has added.
     package var manifests: [Fragment] {

@@ -1,5 +1,6 @@
 import Manifests
 import PodAnalysis
+import SavedText
 import SystemModel
 
 extension Fragment {
@@ -9,6 +10,18 @@ extension Fragment {
 
     /// Whether a configuration or command in the fragment contains a literal password. A patch must repeat a whole text
     /// to change one line of it, and so would copy that password into a new file.
+    ///
+    /// - Parameter secrets: these count wherever they are written.
+    func hasPassword(orAnyOf secrets: KnownSecrets) -> Bool { hasLiteralPassword || has(secrets, isCommand: false) }
+
+    private func has(_ secrets: KnownSecrets, isCommand: Bool) -> Bool {
+        if let entries {
+            return entries.contains { $0.value.has(secrets, isCommand: ["command", "args", "value"].contains($0.key)) }
+        }
+        if let items { return items.contains { $0.has(secrets, isCommand: isCommand) } }
+        return text.map { secrets.occur(in: $0, isFreeText: isCommand || $0.contains(" ")) } ?? false
+    }
+
     var hasLiteralPassword: Bool {
         if let entries { return entries.contains { $0.value.hasLiteralPassword } }
         if let items {

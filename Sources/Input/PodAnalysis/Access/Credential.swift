@@ -11,7 +11,7 @@ package enum Credential: Equatable {
 
     /// A password that `import` has removed can't be compared with a known one.
     init(literal text: String) {
-        self = text == ImportedText.placeholder ? .reference(text) : .digest(SHA256.digits(of: Array(text.utf8)))
+        self = text.hasPrefix(ImportedText.placeholder) ? .reference(text) : .digest(SHA256.digits(of: Array(text.utf8)))
     }
 
     /// - Parameter text: in the representation of `ShellText`.
@@ -24,7 +24,12 @@ package enum Credential: Equatable {
     func matches(_ other: Credential) -> Bool? {
         if self == other { return true }
         if case (.digest, .digest) = (self, other) { return false }
-        return nil
+        return isNumbered && other.isNumbered ? false : nil
+    }
+
+    /// An import numbers the placeholders of different passwords.
+    private var isNumbered: Bool {
+        if case .reference(let name) = self { name.hasPrefix(ImportedText.placeholder + "-") } else { false }
     }
 }
 

@@ -38,6 +38,12 @@ package struct SelectingObjects {
                 "\(object.key.kind) \(object.key.name) may apply to the servers, and is not modelled",
                 of: object.key.reference, at: object.node.location)
         }
+        // Open connections outlive a new policy, so a running cluster does not prove that a restarted pod can connect.
+        for object in objects where object.key.kind == "UnlistedObjects" {
+            notes.doubt(
+                object.key.name, "kubectl may not list them, and one may block a restarted pod",
+                of: object.key.name, at: object.node.location, affecting: .restarts)
+        }
         warnOfIdleSelectors(objects)
     }
 

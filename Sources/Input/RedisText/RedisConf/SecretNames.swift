@@ -15,7 +15,7 @@ package enum SecretNames {
         "file", "path", "dir", "name", "user", "enabled", "type", "mode",
     ]
 
-    static func isDirective(_ name: String) -> Bool { directives.contains(name.lowercased()) }
+    package static func isDirective(_ name: String) -> Bool { directives.contains(name.lowercased()) }
 
     /// - Parameter value: a name that ends with "key" may hold the path of a key file instead.
     package static func isSecret(_ name: String, value: String = "") -> Bool {
@@ -26,31 +26,23 @@ package enum SecretNames {
         return endings.contains(where: last.hasSuffix) || parts.contains(where: name.contains)
     }
 
-    static func isBoolean(_ value: String) -> Bool {
+    /// Whether the value is the secret itself, and not a reference, a path or a file. A name such as `CACHE_KEY` is too
+    /// vague for that, unless its value looks random.
+    package static func holdsSecret(_ name: String, value: String) -> Bool {
+        guard isSecret(name, value: value), !isBoolean(value), !value.dropLast().contains(where: \.isNewline),
+            !["$(", "${", "{{"].contains(where: value.contains), !value.hasPrefix("/")
+        else { return false }
+        let looksRandom: Bool = value.count >= 8 && value.contains(where: \.isNumber) && value.contains(where: \.isLetter)
+        return looksRandom || ["pass", "auth"].contains(where: name.lowercased().contains)
+    }
+
+    /// Whether a key of a Secret holds something harmless that belongs to the secret, such as a user's name.
+    package static func isDescription(_ key: String) -> Bool {
+        let last: Substring = key.lowercased().split { !$0.isLetter }.last ?? ""
+        return descriptions.contains(last) || ["username", "host", "hostname", "port", "namespace"].contains(last)
+    }
+
+    package static func isBoolean(_ value: String) -> Bool {
         ["yes", "no", "true", "false", "on", "off", "0", "1"].contains(value.lowercased())
-    }
-}
-
-/// Finds the names of variables in scripts, without following them.
-enum ShellNames {
-    /// The names in `$NAME`, `${NAME}` and `$(NAME)`.
-    static func referenced(in text: String) -> [String] {
-        text.unicodeScalars.split(separator: "$", omittingEmptySubsequences: false).dropFirst().map { rest in
-            String(rest.drop { "{(#!".unicodeScalars.contains($0) }.prefix(while: isOfName))
-        }.filter { !$0.isEmpty }
-    }
-
-    /// The names in `NAME=`.
-    static func assigned(in text: String) -> [String] {
-        text.unicodeScalars.split(separator: "=", omittingEmptySubsequences: false).dropLast().map { before in
-            String(String.UnicodeScalarView(before.reversed().prefix(while: isOfName).reversed()))
-        }.filter { !$0.isEmpty }
-    }
-
-    static func isOfName(_ scalar: Unicode.Scalar) -> Bool {
-        switch scalar {
-        case "a"..."z", "A"..."Z", "0"..."9", "_": true
-        default: false
-        }
     }
 }
