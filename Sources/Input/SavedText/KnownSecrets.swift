@@ -21,7 +21,8 @@ package struct KnownSecrets: Sendable {
     package var count: Int { distinctive.count + plain.count }
 
     package mutating func insert(_ secret: String) {
-        let value = String(secret.trimmingPrefix(while: \.isWhitespace).reversed().drop(while: \.isWhitespace).reversed())
+        let value = String(
+            secret.trimmingPrefix(while: \.isWhitespace).reversed().drop(while: \.isWhitespace).reversed())
         guard value.count >= 3, !Self.commonWords.contains(value.lowercased()) else { return }
         let isWord: Bool = value.allSatisfy { $0.isLowercase || "-_".contains($0) }
         if value.count >= (isWord ? 16 : 8) {
@@ -62,10 +63,13 @@ package struct KnownSecrets: Sendable {
         // Longest first, in case one value contains another.
         let found: [String] = distinctive.union(isFreeText ? plain : []).filter { TextBytes.has($0, in: text) }
         for secret in found.sorted(by: { ($0.count, $0) > ($1.count, $1) }) where !placeholder.contains(secret) {
-            let ranges = result.ranges(of: secret).filter { distinctive.contains(secret) || Self.isWord($0, of: result) }
+            let ranges = result.ranges(of: secret).filter {
+                distinctive.contains(secret) || Self.isWord($0, of: result)
+            }
             let offsets: [Range<Int>] = ranges.map { range in
-                result.utf8.distance(from: result.startIndex, to: range.lowerBound)
-                    ..< result.utf8.distance(from: result.startIndex, to: range.upperBound)
+                result.utf8.distance(
+                    from: result.startIndex, to: range.lowerBound)..<result.utf8.distance(
+                        from: result.startIndex, to: range.upperBound)
             }
             var bytes: [UInt8] = Array(result.utf8)
             for range in offsets.reversed() { bytes.replaceSubrange(range, with: placeholder.utf8) }

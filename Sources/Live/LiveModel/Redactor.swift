@@ -31,7 +31,9 @@ struct Redactor {
             return
         }
         // The order of the digests reveals nothing about the passwords.
-        let ordered: [String] = literals.keys.sorted { SHA256.digits(of: Array($0.utf8)) < SHA256.digits(of: Array($1.utf8)) }
+        let ordered: [String] = literals.keys.sorted {
+            SHA256.digits(of: Array($0.utf8)) < SHA256.digits(of: Array($1.utf8))
+        }
         for (index, value) in ordered.enumerated() { literals[value] = index + 1 }
         cache = [:]
     }

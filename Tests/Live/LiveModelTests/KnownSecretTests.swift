@@ -22,9 +22,11 @@ struct KnownSecretTests {
         return try #require(KubernetesObjects(items, selected: ["cache-0"]).text(members: [], password: password))
     }
 
-    @Test("The login's password, even a short or an encoded one", arguments: [
-        ("otter", "otter"), ("k3Jd9xQ2", "k3Jd9xQ2"), ("p@ss w0rd", "p%40ss%20w0rd"), ("tangerine", "dGFuZ2VyaW5l"),
-    ])
+    @Test(
+        "The login's password, even a short or an encoded one",
+        arguments: [
+            ("otter", "otter"), ("k3Jd9xQ2", "k3Jd9xQ2"), ("p@ss w0rd", "p%40ss%20w0rd"), ("tangerine", "dGFuZ2VyaW5l"),
+        ])
     func login(password: String, written: String) throws {
         let text: String = try Self.imported(script: "/opt/unlock \(written); redis-server", password: password)
         #expect(!text.contains(written) && text.contains("; redis-server"))

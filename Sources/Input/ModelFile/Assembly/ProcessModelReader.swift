@@ -174,7 +174,7 @@ struct ProcessModelReader {
             at: listing.location, "these addresses look like pod IPs",
             "CLUSTER NODES does not show which pods share a worker",
             instead:
-                "run kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj,netpol -n NAMESPACE -o yaml "
+                "run kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj,netpol,hpa -n NAMESPACE -o yaml "
                 + "> \(UnusedPath.like("cluster.yaml")), "
                 + "and pass that file too, or the output of kubectl get pods -o wide; "
                 + "if each address is a host, add --set cluster.addresses=hosts"

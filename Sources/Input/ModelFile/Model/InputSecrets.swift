@@ -16,7 +16,9 @@ extension KnownSecrets {
             switch object.key.kind {
             case "Secret":
                 for entry in entries where !SecretNames.isDescription(entry.key) {
-                    let bytes: Data? = entry.value.text.flatMap { Data(base64Encoded: $0, options: .ignoreUnknownCharacters) }
+                    let bytes: Data? = entry.value.text.flatMap {
+                        Data(base64Encoded: $0, options: .ignoreUnknownCharacters)
+                    }
                     if let bytes { insertLiteral(String(decoding: bytes, as: UTF8.self)) }
                 }
                 for entry in object.node["stringData"]?.entries ?? [] where !SecretNames.isDescription(entry.key) {

@@ -194,7 +194,7 @@ extension FoundFiles {
             "a model consists of Kubernetes objects, CLUSTER NODES output, redis.conf, or Rehearse's own files",
             instead:
                 "pipe one in: redis-cli cluster nodes | rehearse run -, or "
-                + "kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj,netpol -o yaml | rehearse run -"
+                + "kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj,netpol,hpa -o yaml | rehearse run -"
                 + (documents.first?.entries == nil ? "" : "; for Helm values, write --chart PATH -f FILE"))
     }
 

@@ -11,7 +11,8 @@ package enum Credential: Equatable {
 
     /// A password that `import` has removed can't be compared with a known one.
     init(literal text: String) {
-        self = text.hasPrefix(ImportedText.placeholder) ? .reference(text) : .digest(SHA256.digits(of: Array(text.utf8)))
+        self =
+            text.hasPrefix(ImportedText.placeholder) ? .reference(text) : .digest(SHA256.digits(of: Array(text.utf8)))
     }
 
     /// - Parameter text: in the representation of `ShellText`.

@@ -32,7 +32,8 @@ package enum SecretNames {
         guard isSecret(name, value: value), !isBoolean(value), !value.dropLast().contains(where: \.isNewline),
             !["$(", "${", "{{"].contains(where: value.contains), !value.hasPrefix("/")
         else { return false }
-        let looksRandom: Bool = value.count >= 8 && value.contains(where: \.isNumber) && value.contains(where: \.isLetter)
+        let looksRandom: Bool =
+            value.count >= 8 && value.contains(where: \.isNumber) && value.contains(where: \.isLetter)
         return looksRandom || ["pass", "auth"].contains(where: name.lowercased().contains)
     }
 
