@@ -69,6 +69,7 @@ struct FixCandidates {
         case .hindrance(let kind): fixes(for: kind)
         case .resync(.operatorRepair): [[.setting(.twoMoreShards)]]
         case .resync, .harm(.doesNotFit): [steps(.moreMemory)]
+        case .save(let effect): fixes(for: effect)
         case .defect, .refusedWrites, .harm(.downAlready): repairs
         case .harm, .obstacle: [steps(.connection)] + layouts
         case .detection, .election, .failFlag: shorterTimeouts
@@ -80,6 +81,21 @@ struct FixCandidates {
         case .notReady: [steps(.dataBeforeNext)]
         case .disruptionBudget: [[.setting(.oneEviction)]]
         case .handover, .startDelay, .clusterDown, .flushed, .harmless: []
+        }
+    }
+
+    private func fixes(for effect: SaveIncident.Effect) -> [Fix] {
+        switch effect {
+        case .copyOnWrite: return [steps(.moreMemory), [.setting(.twoMoreShards)]]
+        case .forkPause: return [[.setting(.twoMoreShards)]]
+        case .busyDisk:
+            let atOnce: [ChildKind] = ChildKind.allCases.filter {
+                !model.load(ofShard: 0).children.incremental.contains($0)
+            }
+            let incremental: [Fix] = atOnce.isEmpty ? [] : [atOnce.map { .setting(.incrementalFsync($0)) }]
+            return incremental + [[.setting(.noFsyncDuringChild)]] + otherStorage
+        // It follows a planned stop, for which `handovers` has the fixes.
+        case .finalSnapshot: return []
         }
     }
 

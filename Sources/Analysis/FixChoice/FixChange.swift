@@ -15,6 +15,8 @@ package enum FixChange: Hashable, Sendable {
         case anotherWorker, threeZones, anotherReplica, twoMoreShards
         case blockVolumes, localDisks, livenessProbe, oneEviction
         case nodeTimeout(seconds: Int)
+        case noFsyncDuringChild
+        case incrementalFsync(ChildKind)
 
         /// The word of `what-if`, and its value.
         package var assignment: (name: String, value: String) {
@@ -27,6 +29,8 @@ package enum FixChange: Hashable, Sendable {
             case .localDisks: ("storage", "local")
             case .livenessProbe: ("liveness", "ping")
             case .oneEviction: ("pdb", "1")
+            case .noFsyncDuringChild: ("no-appendfsync-on-rewrite", "yes")
+            case .incrementalFsync(let kind): (kind.incrementalFsyncDirective, "yes")
             case .nodeTimeout(let seconds): ("timeout", "\(seconds)s")
             }
         }
@@ -41,6 +45,8 @@ package enum FixChange: Hashable, Sendable {
             case .localDisks: "move the data to local disks"
             case .livenessProbe: "add a liveness probe"
             case .oneEviction: "let the PodDisruptionBudget allow one eviction"
+            case .noFsyncDuringChild: "set no-appendfsync-on-rewrite yes"
+            case .incrementalFsync(let kind): "set \(kind.incrementalFsyncDirective) yes"
             case .nodeTimeout(let seconds): "lower cluster-node-timeout to \(seconds) s"
             }
         }
@@ -79,12 +85,12 @@ package enum FixChange: Hashable, Sendable {
         switch self {
         case .keep: 0
         case .setting(.nodeTimeout(let seconds)): seconds < 5 ? 8 : 6
-        case .step(.minReplicas), .step(.moreMemory), .step(.moreProcessor): 6
+        case .step(.minReplicas), .step(.moreMemory), .step(.moreProcessor), .setting(.noFsyncDuringChild): 6
         case .step(.ownClaims), .setting(.blockVolumes), .setting(.localDisks): 20
         case .step(.anotherWorker), .step(.spareWorker), .setting(.anotherWorker), .setting(.threeZones): Self.purchase
         case .step(.anotherReplica), .setting(.anotherReplica), .setting(.twoMoreShards): 2 * Self.purchase
         case .step(.workerPerPod): 3 * Self.purchase
-        case .step, .setting(.livenessProbe), .setting(.oneEviction): 1
+        case .step, .setting(.livenessProbe), .setting(.oneEviction), .setting(.incrementalFsync): 1
         }
     }
 }

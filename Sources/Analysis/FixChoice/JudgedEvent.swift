@@ -48,6 +48,10 @@ package struct JudgedEvent: Sendable {
     /// The acceptable downtime, ns. In a scenario, each moment at which something fails adds its event's limit.
     package var limit: Double {
         guard case .scenario(let fault) = result.faults[0] else { return line.limit }
+        // Servers save all the time, so a save may cost no more than planned work.
+        if fault.scenario.timeline.allSatisfy({ $0.action.childKind != nil }) {
+            return assessment.defaultLimit(of: .drain)
+        }
         let limits: [Double] = Dictionary(grouping: fault.scenario.timeline, by: \.at).values.compactMap { steps in
             var moment: Scenario = fault.scenario
             moment.timeline = steps

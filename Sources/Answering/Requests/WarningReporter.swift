@@ -14,6 +14,10 @@ package struct WarningReporter {
     private let host: any StudyHost
     private var reported: Set<String> = []
 
+    /// The other versions of the cluster in a comparison; an option has an effect if it has one on any of them. While
+    /// they are not known, warnings about options are held back.
+    package var otherVersions: [LoadedModel]? = []
+
     package init(host: any StudyHost) { self.host = host }
 
     mutating func read(_ input: ClusterInput) throws -> LoadedModel {
@@ -64,6 +68,9 @@ package struct WarningReporter {
 
     package mutating func warn(_ warnings: [Diagnostic]) {
         for warning in warnings where !(warning.isAdvisory && host.isBrief) {
+            if case .option = warning.location, otherVersions?.allSatisfy({ $0.warnings.contains(warning) }) != true {
+                continue
+            }
             if reported.insert("\(warning)").inserted { host.report("warning: \(warning)") }
         }
     }

@@ -154,6 +154,7 @@ extension StoryScene {
                 case .answers: .running
                 case .refuses: .down
                 case .loading: .loading
+                case .saving: .saving
                 case .silent: isWorkerOff(answer.process, at: answer.time) ? .down : .frozen
                 }
             return Change(time: answer.time, event: .state(server: name(answer.process), state))

@@ -217,6 +217,8 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     package var answersWhileEmptying = false
     /// SHUTDOWN waits for replicas that lag, with writes paused (7.0).
     package var waitsForReplicas = true
+    /// A rewrite begins a new AOF file, and syncs the manifest that lists the files (7.0).
+    package var hasAOFManifest = true
     /// `shutdown-on-sigterm failover` is supported: a master hands over to a replica in sync as it exits (Valkey 9,
     /// #2292).
     package var handsOverAtShutdown = false

@@ -36,6 +36,7 @@ package struct EngineVersion: Sendable {
             $0.rules.handsOverBetweenTicks = false
             $0.rules.followsLastSlot = false
             $0.rules.waitsForReplicas = false
+            $0.rules.hasAOFManifest = false
             $0.rules.restoresReplicasHistory = false
             $0.rules.restoresMastersHistory = false
             $0.rules.reconnectsAtOnce = false

@@ -76,6 +76,7 @@ package struct ActionFacts: Sendable, Equatable {
                 Self(.serverFault, "a frozen server", target, for: duration).causing(.silent)
             case .fillDisk(let target, let duration): Self(.serverFault, "a full disk", target, for: duration)
             case .stallDisk(let target, let duration): Self(.storageFault, "a stalled disk", target, for: duration)
+            case .fork(let target, let kind): Self(.storageFault, kind.command, target)
             case .crashLoop(let target): Self(.serverFault, "a crash loop", target)
             case .lagReplicas(let target, _, let duration):
                 Self(.networkFault, "replication lag", target, for: duration)
@@ -156,6 +157,8 @@ extension Action {
         default: nil
         }
     }
+    /// The child that it forks; nil for other actions.
+    package var childKind: ChildKind? { if case .fork(_, let kind) = self { kind } else { nil } }
     /// The workers that it drains.
     package var drainedWorkers: [String] { if case .drain = self { workers } else { [] } }
     /// The workers that the action names.

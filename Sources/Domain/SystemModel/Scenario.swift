@@ -69,6 +69,8 @@ package enum Action: Sendable, Equatable {
     case fillDisk(Target, duration: Int64?)
     /// The disks under the servers' files complete no request, for `duration` ns.
     case stallDisk(Target, duration: Int64?)
+    /// BGSAVE or BGREWRITEAOF. A server that has a child already forks when that has ended.
+    case fork(Target, ChildKind)
     /// SIGKILL, after which the server exits at each start, as with a broken image or configuration.
     case crashLoop(Target)
     /// The targets that are replicas are `by` ns behind their masters from now on. The cluster bus is not affected.

@@ -72,6 +72,7 @@ package struct ShardLoad: Sendable, Equatable {
     package var saveSeconds = 0.0
     /// Its master's forks for snapshots and rewrites of the AOF.
     package var forksPerSecond: Double = 0
+    package var children = ChildLoad()
     /// The part of a full resync in which the replica loads the received file; nil if unknown.
     package var loadingFraction: Double?
     /// Bytes per second that resyncs share.

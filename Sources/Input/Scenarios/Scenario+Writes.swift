@@ -5,7 +5,7 @@ extension Scenario {
     package var needsWrites: Bool {
         timeline.contains { step in
             switch step.action {
-            case .stallDisk, .lagReplicas: true
+            case .stallDisk, .lagReplicas, .fork: true
             default: false
             }
         }

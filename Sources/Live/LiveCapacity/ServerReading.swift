@@ -68,7 +68,8 @@ struct ServerQueries {
         "appendonly", "appendfsync", "cluster-node-timeout", "maxmemory", "maxmemory-policy",
         "auto-aof-rewrite-percentage", "auto-aof-rewrite-min-size", "repl-backlog-size", "client-output-buffer-limit",
         "save", "hz", "repl-diskless-sync", "repl-diskless-load", "repl-timeout", "repl-rdb-channel",
-        "dual-channel-replication-enabled", "replica-full-sync-buffer-limit",
+        "dual-channel-replication-enabled", "replica-full-sync-buffer-limit", "no-appendfsync-on-rewrite",
+        "aof-rewrite-incremental-fsync", "rdb-save-incremental-fsync",
     ]
 
     let connection: RedisConnection

@@ -93,6 +93,8 @@ package final class ClusterSimulation {
     var storage: Storage
     var faults: Faults
     let pods: PodWorld?
+    /// By process.
+    var children: [ChildSchedule]
 
     // Replication
     /// Each process's replication link to its master.
@@ -154,6 +156,7 @@ package final class ClusterSimulation {
         storage = Storage(model: model, scenario: scenario)
         faults = Faults(processes: count)
         comebacks = Array(repeating: Comeback(), count: count)
+        children = Array(repeating: ChildSchedule(), count: count)
         pods = PodWorld(model: model)
         links = .allocate(capacity: count)
         links.initialize(repeating: ReplicaLink(), count: count)
@@ -286,6 +289,7 @@ package final class ClusterSimulation {
         case .flap(let step): flap(Int(step))
         case .replication(let p, let generation, let step):
             if processes[Int(p)].generation == generation { replicationStep(Int(p), step) }
+        case .child(let p, let step): childStep(Int(p), step)
         case .creation: continueCreation()
         case .asked(let p): ask(Int(p))
         case .handOver(let p, let generation):

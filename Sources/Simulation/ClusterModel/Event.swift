@@ -22,6 +22,8 @@ enum Event: BitwiseCopyable {
     case lossyStream(Int16, step: UInt32)
     /// The next step of a replica's synchronisation.
     case replication(Int16, generation: UInt32, step: UInt32)
+    /// A server may fork, its child may end, or the pages that it has copied may exceed its memory.
+    case child(Int16, step: UInt32)
     /// A step of the scenario, by index.
     case fault(Int32)
     /// Availability must be evaluated again: a partition ends, or a full disk begins or ceases to block writes.

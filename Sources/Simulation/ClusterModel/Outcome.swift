@@ -24,6 +24,7 @@ package struct Outcome: Sendable, Equatable {
     package var emptiedShards: [Int] = []
     /// The parts of `anySlotUnserved`.
     package var delays: [Delay] = []
+    package var saveIncidents: [SaveIncident] = []
     /// The reason why writes still wait at the horizon.
     package var lastDelay: Delay?
     /// Some slot still has no master that accepts writes at the horizon, or resyncs keep getting a master OOM-killed.

@@ -193,7 +193,7 @@ struct OverrideTests {
     @Test func knowsUnmodelledDirectives() throws {
         let loaded = try ShippedModels.read("six-processes", ["maxmemory=1gb"])
         #expect(loaded.ignored == [])
-        #expect(loaded.understood.contains { $0.text == "used by capacity only: maxmemory" })
+        #expect(loaded.understood.contains { $0.text == "used only with a workload: maxmemory" })
     }
 
     @Test func whatIsOverruledIsNotCalculatedWith() throws {

@@ -37,6 +37,15 @@ struct WarningTests {
         }
     }
 
+    /// Events add writes to an idle model, and other readers than the simulator's use some directives.
+    @Test(arguments: [
+        "appendfsync=no", "no-appendfsync-on-rewrite=yes", "rdb-save-incremental-fsync=no", "io-threads=4",
+        "tls-port=6380", "cluster-announce-ip=10.0.0.1",
+    ])
+    func effectiveSettings(setting: String) throws {
+        #expect(try warnings("six-processes", "appendonly=yes", "environment.load=0", setting) == [])
+    }
+
     @Test func sizingFollowsMoreDirectives() throws {
         let model = try ScratchModel(copyOf: "six-processes")
         var input = ModelInput(

@@ -51,6 +51,15 @@ struct NFSFailoverTests {
         #expect(p90[1] > 5 && p90[1] < 5.2, "p90 with 200 ms: \(p90[1]) s")
     }
 
+    /// A rewritten AOF is closed before the links, so no peer reconnects to the dying process.
+    @Test func `slow storage does not hasten the suspicion of a server that has rewritten its AOF`() {
+        let kill = Action.kill(.process(0), restartAfter: nil, newAddress: false)
+        let steps: [(at: Double, action: Action)] = [(0, .fork(.process(0), .rewrite)), (2, kill)]
+        let simulation = NFSWorld(load: 0, rtt: 200).simulation(steps, until: 11)
+        let p90 = quantile((0..<60).map { Double(simulation.replicate($0)[.firstSuspected]) / 1e9 }, 0.9)
+        #expect(p90 - 2 > 5.9, "p90 with 200 ms: \(p90 - 2) s")
+    }
+
     /// A server that shuts down has already closed its ports when it closes its files. Measured on 7.0.15 with file
     /// round trips of 50 ms: FAIL after 7.20 s (30 trials, median), the same as without them.
     @Test func `slow storage does not hasten the suspicion of a server that shuts down`() {

@@ -45,7 +45,8 @@ package enum SettingName: Sendable {
         "hotkey": "demand.hottestLoad",
         "bandwidth": "demand.hardware.workerBandwidth", "networkbandwidth": "demand.hardware.workerBandwidth",
         "nfsbandwidth": "demand.hardware.storageBandwidth", "snapshots": "save", "writerate": "demand.writes",
-        "readrate": "demand.reads", "rdb": "save",
+        "readrate": "demand.reads", "rdb": "save", "diskbandwidth": "demand.hardware.storageBandwidth",
+        "diskthroughput": "demand.hardware.storageBandwidth",
     ]
 
     /// The meanings of a name, which is understood if there is just one. The value tells `storage=10Gi` from

@@ -92,6 +92,7 @@ extension CapacityModel {
             return LoadSetup.Server(reads: use.server.isMaster ? moment.reads : 0, writes: moment.writes)
         }
         var storage = StorageSettings(model)
+        if rewriting > 0, directives.skipsFsyncDuringChild { storage.appendFsync = .no }
         if demand.server.fsyncTime > 0 {
             storage.measuredSync = demand.server.fsyncTime * 1e9
             // Only the shape of this distribution counts for the AOF.

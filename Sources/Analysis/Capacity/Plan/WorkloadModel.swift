@@ -115,10 +115,11 @@ package struct WorkloadModel: Sendable {
         load.snapshotBytes = master.files.snapshot
         load.workerBandwidth = hardware.workerBandwidth
         if model.isOnNFS { load.storageBandwidth = hardware.storageBandwidth }
-        let saveSeconds = max(memory.childSeconds, load.snapshotBytes / load.storageBandwidth)
-        load.saveSeconds = min(saveSeconds, DatasetTimes.longest / 1e9)
+        load.saveSeconds = min(capacity.secondsToSave(load.snapshotBytes), DatasetTimes.longest / 1e9)
         load.forksPerSecond = master.forksPerSecond
-        load.limits = memory.streamLimits(memoryLimit: isSizedByMemoryLimit ? nil : capacity.site.memoryLimit)
+        let memoryLimit: Double? = isSizedByMemoryLimit ? nil : capacity.site.memoryLimit
+        load.limits = memory.streamLimits(memoryLimit: memoryLimit)
+        load.children = capacity.children(of: master, isRoutine: workload.isSizeKnown, memoryLimit: memoryLimit)
         load.unreadLimit = resync.bufferOnMaster
         guard resync.seconds > resync.freeingSeconds else { return load }
         let loadingFraction = resync.loadingSeconds / (resync.seconds - resync.freeingSeconds)

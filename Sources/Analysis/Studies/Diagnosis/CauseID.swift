@@ -11,6 +11,7 @@ package enum CauseID: Hashable, Sendable {
     /// No replica takes over.
     case hindrance(FailoverHindrance.Kind)
     case resync(ResyncFailure)
+    case save(SaveIncident.Effect)
     case defect(Defect)
     /// The runs show no more than this.
     case obstacle(Outcome.Obstacle)
@@ -48,6 +49,7 @@ package enum CauseID: Hashable, Sendable {
         case .absence(let reason): reason.rawValue
         case .hindrance(let kind): kind.rawValue
         case .resync(let failure): failure.rawValue
+        case .save(let effect): effect.rawValue
         case .defect(let defect): "\(defect)"
         case .obstacle(let obstacle): "\(obstacle)"
         case .harm(let harm): harm.rawValue

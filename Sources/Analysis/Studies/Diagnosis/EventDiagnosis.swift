@@ -74,7 +74,7 @@ package struct EventDiagnosis {
     package init(of run: FaultRun, in model: SystemModel) {
         let reader = CauseReader(model)
         if let cause = reader.failure(of: run) {
-            self.init(.failure, cause, run)
+            self.init(.failure, reader.explained(cause, bySavesIn: run.outcome), run)
             return
         }
         guard run.isUnfinished else {
@@ -99,6 +99,7 @@ package struct EventDiagnosis {
             let involved: [Cause] = downtime.mainStages.map(\.cause) + [downtime.noFailover].compactMap(\.self)
             self.init(.downtime, involved.reduce(downtime.longest.cause) { $0.joined(with: $1) }, run)
             cause.text = downtime.text
+            cause = reader.explained(cause, bySavesIn: run.outcome)
             brief = downtime.longest.cause.text
             self.downtime = downtime
             noFailover = downtime.noFailover?.text
@@ -159,7 +160,8 @@ package struct EventDiagnosis {
         }
         var counted: [(cause: Cause, runs: Int)] = []
         for runs in groups.sorted(by: { rank($0) < rank($1) }) {
-            guard let cause = reader.failure(of: runs[0]) else { continue }
+            guard let failure = reader.failure(of: runs[0]) else { continue }
+            let cause: Cause = reader.explained(failure, bySavesIn: runs[0].outcome)
             let index: Int = counted.firstIndex { $0.cause.id == cause.id } ?? counted.count
             if index == counted.count { counted.append((cause, 0)) }
             counted[index].runs += runs.count

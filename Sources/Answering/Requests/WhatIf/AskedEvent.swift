@@ -30,7 +30,9 @@ package struct AskedEvent: Sendable {
     package static let usual: [String] =
         FaultKind.allCases.map(\.rawValue) + DerivedEvent.allCases.map(\.rawValue)
         + ["kill-shard", "cut-worker", "packet-loss", "flap", "cut-link", "lose-power", "full-disk", "lose-pod"]
-        + ["disk-stall", replicationLag]
+        + ["disk-stall", replicationLag] + forks
+
+    static let forks: [String] = ["bgsave", "aof-rewrite"]
 
     /// The event that is a state in which other events happen.
     package static let replicationLag: String = "replication-lag"
@@ -64,6 +66,8 @@ package struct AskedEvent: Sendable {
             (["nfs", "nfsserver", "storage"], failures, "lose-nfs"),
             (["nfs", "nfsserver", "storage"], hangs, "nfs-stall"),
             (["disk", "disks", "volume", "ebs", "io", "fsync"], hangs, "disk-stall"),
+            (["rdb", "background", ""], ["snapshot", "fork"], "bgsave"), (["rdb", "background"], ["save"], "bgsave"),
+            (["aof", ""], ["rewrite"], "aof-rewrite"), (["aof"], ["bgrewrite"], "aof-rewrite"),
             (
                 replicas + ["replicas", "replication", "repl"], ["lag", "lags", "lagging", "delay", "behind", "slow"],
                 replicationLag

@@ -256,6 +256,14 @@ package struct ChainReader {
             assume(
                 isSynced ? "writes wait for the AOF's fsync" : "no AOF is synced, so writes need no disk")
         }
+        if template.timeline.first?.action.childKind != nil {
+            let load: ShardLoad = loaded.model.load(ofShard: 0)
+            if load.snapshotBytes == 0 {
+                assume("there is no data to save: add data=SIZE writes=RATE")
+            } else if !load.children.isLimitedByDisk {
+                assume("the disk keeps up with the child (disk-bandwidth=20MB/s tries a slow one)")
+            }
+        }
         let defaults: [String] = template.parameters.filter { parameter in
             ["loss", "down", "up", "from", "to", "by", "servers"].contains(parameter.name)
                 && event[parameter.name] == nil

@@ -32,7 +32,12 @@ struct ChainVictims {
         self.question = question
         self.model = model
         for (index, event) in chain.enumerated() {
-            guard let relation = event["shard"] else { continue }
+            // A fork matters only to the server that makes it, so the next event hits that one by default.
+            let followsFork: Bool =
+                index > 0 && AskedEvent.forks.contains(chain[index - 1].name) && hitsOneServer[index - 1]
+                && hitsOneServer[index] && event["pod"] == nil && event.derived?.hitsReplicas != true
+            let same = AskedEvent.Parameter(position: event.position, name: "shard", value: "same")
+            guard let relation = event["shard"] ?? (followsFork ? same : nil) else { continue }
             guard index > 0, hitsOneServer[index - 1], hitsOneServer[index], event["pod"] == nil else {
                 throw question.error(
                     at: relation.position, "it relates two events in a row that each hit one server, in place of pod")

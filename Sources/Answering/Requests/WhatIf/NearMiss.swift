@@ -28,7 +28,7 @@ enum NearMiss {
         (["region"], "regions are not simulated. lose-zone loses one zone, and lose-power all workers"),
         (
             ["bgsave", "fork", "rewrite"],
-            "rehearse capacity shows the memory that a fork needs, and freeze-master for=2s tries its pause"
+            "the events bgsave and aof-rewrite try a fork, and freeze-master for=2s tries a longer pause"
         ),
     ]
 

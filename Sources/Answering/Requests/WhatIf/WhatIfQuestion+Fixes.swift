@@ -33,13 +33,11 @@ extension WhatIfQuestion {
         question.changes.removeAll { replaces($0, fix) }
         for change in fix {
             if case .step(let kind) = change { question.steps.insert(kind) }
-            guard case .setting(let setting) = change, let text = change.word,
-                let word = Word.all.first(where: { $0.name == setting.assignment.name })
-            else { continue }
+            guard case .setting(let setting) = change, let text = change.word else { continue }
+            let (name, value) = setting.assignment
+            let meaning: SettingName = Word.all.first { $0.name == name }.map(SettingName.word) ?? .key(name)
             question.changes.append(
-                Change(
-                    position: question.words.count, name: .word(word), typedName: word.name,
-                    values: [setting.assignment.value]))
+                Change(position: question.words.count, name: meaning, typedName: name, values: [value]))
             question.words.append(text)
         }
         return question

@@ -212,6 +212,11 @@ package struct DiffSurvey {
         let reports = try survey.choices.map { statefulSetNames in
             let input = options.input.replacing(paths: paths, overrides: survey.overrides(choosing: statefulSetNames))
             var reporter = WarningReporter(host: options.host)
+            if let otherPaths, !input.overrides.isEmpty,
+                let other = try? AlternativeReader.read(input.replacing(paths: otherPaths).forReader)
+            {
+                reporter.otherVersions = [other]
+            }
             var loaded = try reporter.readForSimulation(input)
             // Without Node objects, the workers are inferred from the placement rules. Changing those rules does not
             // change the real workers, so this version also gets the workers that are assumed for the other one.

@@ -163,6 +163,8 @@ package struct ChosenFix {
             trial.meetsLimit && !trial.changes.buys ? nil : WithheldFix.sentences(lab.withheld),
             remainder(after: trial), wearOff(of: trial)?.sentence,
             trial.cluster.alternative.fixes.first { $0.kind == .minReplicas }?.condition,
+            trial.changes.contains(.setting(.noFsyncDuringChild))
+                ? "A power loss during a snapshot or a rewrite can then lose 30 s of writes." : nil,
         ]
         return sentences.compactMap(\.self)
     }

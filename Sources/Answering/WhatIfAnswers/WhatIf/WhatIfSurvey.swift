@@ -154,18 +154,21 @@ package struct WhatIfSurvey {
     private func comparison(choosing sets: [String]?) throws -> Comparison {
         let input = options.input.replacing(overrides: overviewSurvey.overrides(choosing: sets))
         var reporter = WarningReporter(host: options.host)
+        reporter.otherVersions = nil
         let loaded = try reporter.readForSimulation(input)
         let reading = try Self.read(words, about: loaded, input)
         var survey = self
         survey.options.isComparison = reading.question.hasChange
-        return try survey.compare(reading.alternatives, of: reading.question, with: loaded, input, sets: sets)
+        let alternatives = try survey.addingSteps(of: reading.question, to: reading.alternatives)
+        reporter.otherVersions = alternatives.map(\.loaded)
+        reporter.warn(loaded.warnings)
+        return try survey.compare(alternatives, of: reading.question, with: loaded, input, sets: sets)
     }
 
     private func compare(
-        _ withoutSteps: [AlternativeCluster], of question: WhatIfQuestion, with loaded: LoadedModel,
+        _ alternatives: [AlternativeCluster], of question: WhatIfQuestion, with loaded: LoadedModel,
         _ input: ClusterInput, sets: [String]?
     ) throws -> Comparison {
-        let alternatives = try addingSteps(of: question, to: withoutSteps)
         let asked = AskedCluster(
             today: loaded, input: input, survey: overviewSurvey, sets: sets, gate: gate, arguments: arguments)
         let repaired: LoadedModel? = asked.repairedBaseline(for: alternatives)

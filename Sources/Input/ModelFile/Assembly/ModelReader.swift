@@ -1,6 +1,7 @@
 import InputFields
 import Manifests
 package import ModelSources
+import PodAnalysis
 import RedisCluster
 import RedisText
 package import SavedText
@@ -54,7 +55,9 @@ package enum ModelReader {
                     instead: "compare it with one of the shipped models")
             ])
         }
-        let overrideWarnings = OverrideWarnings(model: loaded.model, hasWorkload: input.isForSizing || demand != nil)
+        let overrideWarnings = OverrideWarnings(model: loaded.model) { directive in
+            if case .harmless? = DirectiveClass(directive) { true } else { false }
+        }
         loaded.warnings = overrideWarnings.all(of: userOverrides) + loaded.warnings
         loaded.warnings += recordings.compactMap { $0.warning(for: loaded.model) }
         loaded.today = input.today

@@ -29,7 +29,7 @@ enum ModelInterpretation {
     private static func sizingDirectives(_ conf: RedisConfReader) -> [ModelStatement] {
         let names = withoutDuplicates(conf.others.map(\.name).filter(SizingDirectiveReader.follows))
         guard !names.isEmpty else { return [] }
-        return [ModelStatement("redis.conf", "used by capacity only: \(names.joined(separator: ", "))")]
+        return [ModelStatement("redis.conf", "used only with a workload: \(names.joined(separator: ", "))")]
     }
 
     /// Keeps the first occurrence of each text.

@@ -84,9 +84,9 @@ package enum DirectiveClass: Equatable, Sendable {
         (
             "it changes the names or the format of the files, but not whether they are kept",
             """
-            aof-load-corrupt-tail-max-size aof-rewrite-incremental-fsync aof-timestamp-enabled aof-use-rdb-preamble
-            appenddirname appendfilename dbfilename no-appendfsync-on-rewrite rdb-save-incremental-fsync
-            rdb-version-check rdbchecksum rdbcompression replica-ignore-disk-write-errors sanitize-dump-payload
+            aof-load-corrupt-tail-max-size aof-timestamp-enabled aof-use-rdb-preamble appenddirname appendfilename
+            dbfilename rdb-version-check rdbchecksum rdbcompression replica-ignore-disk-write-errors
+            sanitize-dump-payload
             """
         ),
         (

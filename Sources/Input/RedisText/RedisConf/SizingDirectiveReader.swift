@@ -59,6 +59,11 @@ package enum SizingDirectiveReader {
             directives[keyPath: setting] = Double(value) ?? 0
         } else if name == "maxmemory-policy" {
             directives.maxMemoryPolicy = value
+        } else if name == "no-appendfsync-on-rewrite" {
+            directives.skipsFsyncDuringChild = value == "yes"
+        } else if let kind = ChildKind.allCases.first(where: { $0.incrementalFsyncDirective == name }) {
+            directives.incrementalFsyncs.remove(kind)
+            if value == "yes" { directives.incrementalFsyncs.insert(kind) }
         } else if name == "save" {
             directives.savePoints = SavePoint.list(words)
         } else {

@@ -29,7 +29,7 @@ extension BuiltInScenarios {
                 "full-disk", "A master's volume is full: it refuses writes, and stays master. For how long?",
                 parameters: ["for: {type: duration, default: 5min, description: until space is freed}"],
                 steps: ["fillDisk: {role: master, for: $for}"]))
-        files.append(diskStall)
+        files += [diskStall, fork("bgsave", .snapshot), fork("aof-rewrite", .rewrite)]
         if model.shape.isReplicated { files.append(replicationLag) }
         if names.isKubernetes {
             files.append(
@@ -48,6 +48,14 @@ extension BuiltInScenarios {
                 "servers: {type: choice, choices: [one, all], default: one, description: one master or all servers}",
                 "for: {type: duration, default: 30s, description: how long the disks hang}",
             ], steps: ["stallDisk: {target: $servers, for: $for}"])
+    }
+
+    private func fork(_ name: String, _ kind: ChildKind) -> ScenarioFile {
+        file(
+            name, "A server forks for its \(kind.noun). Does it run out of memory, or wait for its disk?",
+            parameters: [
+                "servers: {type: choice, choices: [one, all], default: one, description: one master or all servers}"
+            ], steps: ["fork: {target: $servers, kind: \(kind.rawValue)}"])
     }
 
     private var replicationLag: ScenarioFile {

@@ -72,8 +72,10 @@ struct HorizonReader {
         }.max() ?? 0
     }
 
-    /// The longest time that a rolling restart of bare processes or an upgrade of workers may take, in ns.
+    /// The longest time that a save, a rolling restart of bare processes or an upgrade of workers may take, in ns.
     private func longestRestart(_ action: Action) -> Int64 {
+        // A child may have to wait for another one.
+        if action.childKind != nil { return Int64(min(2 * model.longestSave, 86_400)) * 1_000_000_000 }
         if case .upgradeWorkers(let workers, _) = action {
             return Int64(min(workers.workers.count, model.shape.nodes)) * UpgradeProcedure(model).timeBetweenDrains
         }

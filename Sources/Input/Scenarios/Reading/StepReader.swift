@@ -9,7 +9,7 @@ struct StepReader {
     private enum Verb: String, CaseIterable {
         case delete, kill, terminate, freeze, crash, cut, partition, nfs, link, failover, loseVolume, rollout, drain
         case uncordon, preStop, create, replicate, forget, reset, meet, moveSlots, outOfMemory, outOfService
-        case rollingRestart, fillDisk, upgrade, shutdown, stallDisk, crashLoop, lag
+        case rollingRestart, fillDisk, upgrade, shutdown, stallDisk, crashLoop, lag, fork
     }
 
     private static let verbs = Verb.allCases.map(\.rawValue)
@@ -68,6 +68,11 @@ struct StepReader {
         case .stallDisk: return timedFault(entry, targets.read) { .stallDisk($0, duration: $1) }
         case .crashLoop: return readMapping(entry) { crashLoop($0, location) }
         case .lag: return readMapping(entry, lag)
+        case .fork:
+            return readMapping(entry) { fields in
+                let kind = fields.choice("kind", ChildKind.self) ?? .snapshot
+                return targets.read(fields).map { .fork($0, kind) }
+            }
         case .crash: return timedFault(entry, targets.failingWorkers) { .crashNode($0, duration: $1) }
         case .cut: return readMapping(entry, cut)
         case .partition:

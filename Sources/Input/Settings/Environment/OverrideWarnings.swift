@@ -6,12 +6,12 @@ package import SystemModel
 /// `--set` options that don't do what they seem to.
 package struct OverrideWarnings {
     package let model: SystemModel
-    /// A workload may add writes later.
-    package let hasWorkload: Bool
+    /// Whether no reader of the servers' configuration looks at a directive.
+    private let isIgnored: (_ directive: String) -> Bool
 
-    package init(model: SystemModel, hasWorkload: Bool) {
+    package init(model: SystemModel, isIgnored: @escaping (_ directive: String) -> Bool) {
         self.model = model
-        self.hasWorkload = hasWorkload
+        self.isIgnored = isIgnored
     }
 
     package func all(of overrides: [Override]) -> [Diagnostic] {
@@ -33,19 +33,11 @@ package struct OverrideWarnings {
         case .parameter, .demand: return nil
         case .workers: return model.kubernetes == nil ? "the input has no Kubernetes objects" : nil
         case .directive(let name):
-            if SizingDirectiveReader.follows(name) { return nil }
             // I/O threads can leave the thread's limit undecided.
-            if name == "io-threads", hasWorkload { return nil }
+            if SizingDirectiveReader.follows(name) || name == "io-threads" { return nil }
             if name == "timeout" { return "without a unit it is the timeout of idle clients, and not the node timeout" }
-            guard RedisDirectives.find(name, model.engine) != nil else {
-                return "\(name) is a directive that Rehearse doesn't simulate"
-            }
-            if name == "appendfsync", !model.conf.appendOnly { return "there is no AOF: appendonly is no" }
-            // With `always`, a full disk terminates the server even without load.
-            if name == "appendfsync", model.conf.appendFsync != .always, model.environment.load == 0, !hasWorkload {
-                return "no writes are simulated: environment.load is 0"
-            }
-            return nil
+            if isIgnored(name) { return "\(name) is a directive that Rehearse doesn't simulate" }
+            return name == "appendfsync" && !model.conf.appendOnly ? "there is no AOF: appendonly is no" : nil
         case .environment(let path):
             let name = path.joined(separator: ".")
             if SettingPath.isRelevant(name, model) { return nil }

@@ -37,7 +37,7 @@ enum SceneStyle {
             .server[data-role=Master]{background:var(--ink);color:var(--background)}
             .server[data-opinion=suspected]{outline:2px dashed var(--alert);outline-offset:1px}
             .server[data-opinion=failed]{outline:2px solid var(--alert);outline-offset:1px}
-            .server[data-state=frozen],.server[data-state=loading]{opacity:.65}
+            .server[data-state=frozen],.server[data-state=loading],.server[data-state=saving]{opacity:.65}
             .server[data-state=down]{background:var(--panel);color:var(--muted);border-color:var(--muted)}
             .server[data-state=down] b{text-decoration:line-through}
             .server[data-state=down]::after{content:"";position:absolute;inset:0;pointer-events:none;opacity:.45;\

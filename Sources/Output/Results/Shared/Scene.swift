@@ -4,7 +4,7 @@ package enum ServerRole: String, CaseIterable, Codable, Sendable { case master, 
 /// A cluster before a fault, and its changes over time: the data of a picture.
 package struct Scene: FieldGroup {
     package static let requiredKey = "servers"
-    package enum ServerState: String, CaseIterable, Codable, Sendable { case running, loading, frozen, down }
+    package enum ServerState: String, CaseIterable, Codable, Sendable { case running, loading, saving, frozen, down }
 
     package enum ClusterState: String, CaseIterable, Codable, Sendable { case ok, fail }
 

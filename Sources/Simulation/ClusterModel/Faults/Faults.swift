@@ -121,6 +121,7 @@ extension ClusterSimulation {
             availability.begin(at: events.now)
             availability.shardHistory.begin(at: faultTime)
             countShards(at: events.now)
+            beginRoutineChildren()
         }
         inject(scenario.timeline[index].action, as: index)
     }
@@ -167,6 +168,7 @@ extension ClusterSimulation {
             }
         case .crashLoop: for p in targets { withVictim(p) { beginCrashLoop(p) } }
         case .stallDisk(_, let duration): storageFault(.stall, targets, duration)
+        case .fork(_, let kind): for p in targets { requestChild(kind, of: p) }
         case .lagReplicas(_, let lag, let duration): beginLag(lag, of: targets, for: duration)
         case .cutNode, .dropPackets: dropPackets(action, of: targets, step: step)
         case .partition(_, let duration): partition(groups, duration)

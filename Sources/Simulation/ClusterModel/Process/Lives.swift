@@ -19,12 +19,14 @@ extension ClusterSimulation {
         updateReplicaOffsets(of: p, at: time)
         updateOffset(p, at: time)
         leaveUnwritten(p, workerIsLost: !closesSockets, isCleanShutdown: isCleanShutdown, at: time)
+        if !isCleanShutdown { interruptFinalSnapshot(p) }
         if isCleanShutdown, processes[p].state == .running, nodes[p].conf.savePoints { saveSnapshot(p) }
         let socketsCloseAt = closesSockets ? flushAtDeath(p) : time
         processes[p].state = .absent
         processes[p].generation &+= 1
         processes[p].shutdownRequested = false
         processes[p].shutdownWaitSince = 0
+        killChild(of: p)
         dropDeferred(of: p)
         dropInbox(of: p)
         network.closeAll(
@@ -170,6 +172,7 @@ extension ClusterSimulation {
         processes[p].untilClusterCron = 0
         processes[p].secondsRun = 0
         nodes[p].schedule(.updateState)
+        restartChildSchedule(p)
         ensureTick(p)
         servingChanged(at: events.now)
     }
@@ -226,17 +229,15 @@ extension ClusterSimulation {
             if time - processes[p].shutdownWaitSince < shutdownTimeout { return false }
         }
         // The AOF is fsynced and an RDB written on the main thread, then every descriptor is closed.
-        if nodes[p].conf.savePoints, load(of: p).saveSeconds > 0 {
-            processes[p].writesPausedUntil = ClusterSimulation.never
-            servingChanged(at: time)
-        }
+        processes[p].timerDue = ClusterSimulation.never
+        killChild(of: p)
+        if nodes[p].conf.savePoints, load(of: p).saveSeconds > 0 { beginFinalSnapshot(p, at: time) }
         time = shutdownWrites(p, at: time)
         handOver(p, at: time)
         processes[p].busyUntil = time
         if time < ClusterSimulation.never {
             events.schedule(.exit(Int16(p), generation: processes[p].generation), at: time)
         }
-        processes[p].timerDue = ClusterSimulation.never
         processes[p].tickAt = ClusterSimulation.never
         return true
     }

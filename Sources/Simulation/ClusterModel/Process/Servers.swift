@@ -142,6 +142,7 @@ extension ClusterSimulation {
             let generation = processes[p].generation &+ 1
             processes[p] = RedisProcess()
             processes[p].generation = generation
+            children[p] = ChildSchedule()
             rng[p] = ProcessRNGs(
                 node: NodeRNGs(
                     gossip: stream(.gossip, p), election: stream(.election, p), table: stream(.nodeTable, p)),

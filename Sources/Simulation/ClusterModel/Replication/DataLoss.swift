@@ -174,7 +174,9 @@ extension ClusterSimulation {
             // A full resync or a clean shutdown may have left a newer file than the save points would.
             return min(bytesSinceSnapshot(of: p), links[p].history.bytesSinceSave(at: links[p].offset) ?? .max)
         }
-        let persistedUntil = workerIsLost ? storage.lastDurable(p, at: time) : storage.lastWritten(p, at: time)
+        let persistedUntil =
+            workerIsLost
+            ? storage.lastDurable(p, at: time, unsyncedSince: unsyncedSince(p)) : storage.lastWritten(p, at: time)
         return bytesWritten(to: p, from: persistedUntil, until: time)
     }
 
@@ -183,12 +185,15 @@ extension ClusterSimulation {
         let periods = nodes[p].conf.snapshotRules.compactMap { $0.period(writes: writeRate(of: p)) }
         guard let period = periods.min() else { return bytesWrittenInRun(of: p) }
         if hasSavedSinceLastWrite(p) { return 0 }
+        // With very few writes, the period has no practical bound, so the age is limited.
+        let secondsPerDay: Double = 86_400
+        if let savedAt = children[p].savedAt {
+            return bytesWritten(to: p, from: max(savedAt, now - Int64(secondsPerDay * 1e9)), until: now)
+        }
         var rng = stream(.workload, count + p)
         // A snapshot is as old as its save once it is complete. The next one takes a period and another save.
         let saveSeconds = load(of: p).saveSeconds
         let snapshotAgeSeconds = saveSeconds + rng.uniform() * (period + saveSeconds)
-        // With very few writes, the period has no practical bound, so the age is limited.
-        let secondsPerDay: Double = 86_400
         return bytesWritten(to: p, from: now - Int64(min(snapshotAgeSeconds, secondsPerDay) * 1e9), until: now)
     }
 

@@ -7,7 +7,8 @@ struct FullSyncState: BitwiseCopyable {
     /// As a source: until when it has a child process for full resyncs, and whether replicas wait for one.
     var childEnds: Int64 = 0
     fileprivate var isAwaited = false
-    /// The replication offset at which that child was forked.
+    /// The time and the replication offset at which that child was forked.
+    fileprivate(set) var childBegan: Int64 = 0
     fileprivate var childOffset: Int64 = 0
     /// As a replica: when it requested a full resync.
     fileprivate(set) var askedAt: Int64 = 0
@@ -31,6 +32,7 @@ extension ClusterSimulation {
         links[r].since = time
         links[r].copies.askedAt = time
         links[q].copies.isAwaited = true
+        guard storage.childWrites[q] == nil else { return note(r, "waits until its master has saved its files") }
         let hasRunningChild = links[q].copies.childEnds > time
         if hasRunningChild {
             if !nodes[q].conf.disklessSync { joinChild(r, of: q) }
@@ -75,7 +77,7 @@ extension ClusterSimulation {
                 longestWaitSeconds, clock.second(at: time) - clock.second(at: links[r].copies.askedAt))
             if network.cutUntil(q, r, at: time) == nil { links[r].since = time }
         }
-        guard waitingCount > 0, links[q].copies.childEnds <= time else { return }
+        guard waitingCount > 0, links[q].copies.childEnds <= time, storage.childWrites[q] == nil else { return }
         let maxReplicas = nodes[q].conf.disklessSyncMaxReplicas
         let isDelayOver = longestWaitSeconds >= nodes[q].conf.disklessSyncDelaySeconds
         let hasEnoughReplicas = maxReplicas > 0 && waitingCount >= maxReplicas
@@ -94,6 +96,7 @@ extension ClusterSimulation {
 
     /// Forks the child that produces one RDB for all replicas that are waiting.
     private func startChild(of q: Int, at time: Int64) {
+        links[q].copies.childBegan = time
         links[q].copies.childEnds = time
         links[q].copies.childOffset = offset(of: q, at: time)
         if !nodes[q].conf.disklessSync {
@@ -166,6 +169,7 @@ extension ClusterSimulation {
         let time = events.now
         // This must precede `keepDataset`, which marks the replica as not empty.
         let freeingTime = timeToFree(r)
+        killChild(of: r)
         adoptHistory(r, of: q)
         keepDataset(r, of: q)
         links[r].offset = links[r].copies.datasetOffset
@@ -200,6 +204,7 @@ extension ClusterSimulation {
         // Either check OOM-kills the replica if it fails. The second may also disconnect it from its source.
         guard !isKilledByLoading(r), survivesLoading(r) else { return }
         connected(r, partial: false)
+        rewriteAfterFullSync(r)
         servingChanged(at: events.now)
         if links[r].source < 0 { loseSource(r, at: events.now) }
     }

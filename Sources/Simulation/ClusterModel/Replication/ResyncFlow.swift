@@ -172,7 +172,8 @@ extension ClusterSimulation {
 
     /// Some server is saving, loading or copying its data, so a cluster that has not settled may still do so.
     package var isMovingData: Bool {
-        hasDatasets && (0..<count).contains { isLoadingData($0) || processes[$0].shutdownRequested }
+        guard hasDatasets else { return false }
+        return awaitsRequestedChild || (0..<count).contains { isLoadingData($0) || processes[$0].shutdownRequested }
     }
 
     /// Its last full resync has exceeded a buffer or a memory limit, or the operator has restarted it.

@@ -166,7 +166,7 @@ extension Event {
     var isChange: Bool {
         switch self {
         case .arrive, .wake, .connectDone, .closed, .acknowledged, .retransmit, .lossyStream, .restCheck,
-            .timeoutNears:
+            .timeoutNears, .child:
             false
         case .kubernetes(_, let step, _):
             switch step {

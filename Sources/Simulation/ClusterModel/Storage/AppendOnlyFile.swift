@@ -82,14 +82,14 @@ extension Storage {
         logs[p].previousFsyncBegan += skippedTime
         logs[p].fsyncBegan += skippedTime
         logs[p].dirtySince += skippedTime
-        _ = flushEverySecond(p, isWritten: true, at: time, now: time)
+        _ = flushEverySecond(p, isWritten: true, syncs: true, at: time, now: time)
     }
 
-    /// An outage or its backlog may hold up the next flush.
+    /// An outage, its backlog or a child may hold up the next flush.
     func mayDelayAppend(_ p: Int, at time: Int64) -> Bool {
         guard appends else { return false }
         let hasSlowFsync = logs[p].fsyncEnds > time + Self.second / 2
-        return hasSlowFsync || server.outages.contains { $0.hits[p] && time < $0.resumes }
+        return hasSlowFsync || !crowdedDisks.isEmpty || server.outages.contains { $0.hits[p] && time < $0.resumes }
     }
 
     /// Whether everysec has nothing left to do in the current second, as in most iterations of the event loop.
@@ -103,13 +103,15 @@ extension Storage {
 
     /// flushAppendOnlyFile, at the end of a loop iteration and, for a postponed write, in serverCron.
     ///
-    /// - Parameter isWritten: whether the server receives writes, from clients or from its master.
-    mutating func flushAOF(_ p: Int, isWritten: Bool, at time: Int64, now: Int64)
+    /// - Parameters:
+    ///   - isWritten: whether the server receives writes, from clients or from its master.
+    ///   - syncs: false while `no-appendfsync-on-rewrite` applies. An fsync that is running still holds up writes.
+    mutating func flushAOF(_ p: Int, isWritten: Bool, syncs: Bool = true, at time: Int64, now: Int64)
         -> AppendOnlyFile.Flush
     {
         switch appendFsync {
-        case .everysec: flushEverySecond(p, isWritten: isWritten, at: time, now: now)
-        case .always: flushAlways(p, isWritten: isWritten, at: time, now: now)
+        case .everysec: flushEverySecond(p, isWritten: isWritten, syncs: syncs, at: time, now: now)
+        case .always: flushAlways(p, isWritten: isWritten && syncs, at: time, now: now)
         case .no: .done
         }
     }
@@ -130,7 +132,7 @@ extension Storage {
     }
 
     /// While an fsync runs, a write is first postponed, and then blocks. Otherwise a new second begins a new fsync.
-    private mutating func flushEverySecond(_ p: Int, isWritten: Bool, at time: Int64, now: Int64)
+    private mutating func flushEverySecond(_ p: Int, isWritten: Bool, syncs: Bool, at time: Int64, now: Int64)
         -> AppendOnlyFile.Flush
     {
         let second = second(p, at: time)
@@ -141,7 +143,7 @@ extension Storage {
             // The write can't be postponed any longer, so it blocks until the fsync ends.
             logs[p].postponedUntil = 0
             logs[p].appendDue = fsyncEnd
-            beginSync(p, self.second(p, at: fsyncEnd), at: fsyncEnd, now: now)
+            if syncs { beginSync(p, self.second(p, at: fsyncEnd), at: fsyncEnd, now: now) }
             return .blocks(until: fsyncEnd)
         }
         // No fsync is running, so a postponed write is made now.
@@ -152,7 +154,7 @@ extension Storage {
             logs[p].appendSecond = second
             logs[p].appendDue = start(ofSecond: second, p) + untilNextWrite(p)
         }
-        beginSync(p, second, at: time, now: now)
+        if syncs { beginSync(p, second, at: time, now: now) }
         return .done
     }
 
@@ -214,14 +216,13 @@ extension Storage {
     }
 
     /// The time up to which all writes are on stable storage.
-    mutating func lastDurable(_ p: Int, at time: Int64) -> Int64 {
+    ///
+    /// - Parameter unsyncedSince: the time since which the server has made no fsyncs because of a child, if any.
+    mutating func lastDurable(_ p: Int, at time: Int64, unsyncedSince: Int64? = nil) -> Int64 {
+        if let unsyncedSince, appendFsync != .no { return max(min(unsyncedSince, time), lastWriteback(p, at: time)) }
         switch appendFsync {
         case .always: return time
-        case .no:
-            // The kernel writes back pages that have been dirty for 30 s, and checks every 5 s (the defaults of
-            // vm.dirty_expire_centisecs and vm.dirty_writeback_centisecs).
-            let writebackPeriod = 30e9 + 5e9 * rng[p].uniform()
-            return time - Int64(rng[p].uniform() * writebackPeriod)
+        case .no: return lastWriteback(p, at: time)
         case .everysec where appends:
             return logs[p].fsyncEnds > time ? logs[p].previousFsyncBegan : logs[p].fsyncBegan
         case .everysec:
@@ -233,5 +234,12 @@ extension Storage {
             let fsyncEnd = syncEnd(p, bytes: 1, at: firstWrite, now: time)
             return time >= fsyncEnd ? min(firstWrite, time) : secondStart - Self.second
         }
+    }
+
+    /// The kernel writes back pages that have been dirty for 30 s, and checks every 5 s (the defaults of
+    /// vm.dirty_expire_centisecs and vm.dirty_writeback_centisecs).
+    private mutating func lastWriteback(_ p: Int, at time: Int64) -> Int64 {
+        let writebackPeriod = 30e9 + 5e9 * rng[p].uniform()
+        return time - Int64(rng[p].uniform() * writebackPeriod)
     }
 }

@@ -37,6 +37,8 @@ struct Storage {
     /// Indexed by process, like the other arrays.
     var volumes: [Volume]
     var logs: [AppendOnlyFile]
+    var childWrites: [ChildWrite?]
+    var crowdedDisks: [CrowdedDisk] = []
     /// The random streams for each process's requests.
     var rng: [RandomStream]
     private(set) var clock = WallClock()
@@ -51,8 +53,13 @@ struct Storage {
 
     init(model: SystemModel, scenario: Scenario? = nil) {
         var settings = StorageSettings(model)
-        settings.mayStall =
-            scenario?.timeline.contains { if case .stallDisk = $0.action { true } else { false } } ?? false
+        let isDisturbed: Bool? = scenario?.timeline.contains { step in
+            switch step.action {
+            case .stallDisk, .fork: true
+            default: false
+            }
+        }
+        settings.mayStall = isDisturbed == true || Self.mayBeCrowded(model)
         self.init(settings)
         replacesNodesConf = model.engine.rules.replacesNodesConf
         savesInBackground = model.engine.rules.savesInBackground && model.conf.configSaving == .bestEffort
@@ -79,6 +86,7 @@ struct Storage {
         nodesConf = Array(repeating: SavedConfig(), count: count)
         volumes = Array(repeating: Volume(), count: count)
         logs = Array(repeating: AppendOnlyFile(), count: count)
+        childWrites = Array(repeating: nil, count: count)
         rng = Array(repeating: RandomStream(key: 0), count: count)
     }
 
@@ -91,9 +99,11 @@ struct Storage {
         self.clock = clock
         outageRNG = serverRNG
         server.removeAll()
+        crowdedDisks.removeAll()
         for p in volumes.indices {
             volumes[p] = Volume()
             logs[p] = AppendOnlyFile()
+            childWrites[p] = nil
             rng[p] = stream(p)
             drawFsyncPhase(p)
         }
@@ -171,6 +181,7 @@ struct Storage {
 
     /// When an fsync of `bytes` dirty bytes of the AOF is done.
     mutating func syncEnd(_ p: Int, bytes: Int, at time: Int64, now: Int64) -> Int64 {
+        let time: Int64 = crowdedDisks.isEmpty ? time : time + waitForChildren(p, bytes: bytes, at: time)
         guard let measuredSync else { return simulatedSyncEnd(p, bytes: bytes, at: time, now: now) }
         // A measured time includes the wait for the other servers' AOFs. It varies as the fsyncs of a disk do.
         syncCount &+= 1

@@ -20,11 +20,13 @@ extension ClusterSimulation {
 
     /// The AOF's part of a loop iteration.
     func flushAppendOnly(_ p: Int, _ time: inout Int64) {
-        switch storage.flushAOF(p, isWritten: writesReach(p), at: time, now: events.now) {
+        let syncs: Bool = !hasDatasets || unsyncedSince(p) == nil
+        switch storage.flushAOF(p, isWritten: writesReach(p), syncs: syncs, at: time, now: events.now) {
         case .done: break
         case .postponed(let forcedWriteAt):
             events.schedule(.wake(Int16(p), generation: processes[p].generation), at: forcedWriteAt)
         case .blocks(let end):
+            noteBusyDisk(p, blocking: end - time)
             stall(p, from: time, until: end)
             time = end
         }
@@ -55,7 +57,13 @@ extension ClusterSimulation {
     /// When the kernel has flushed a dying process's writes. This happens before any of its sockets is closed
     /// (exit_files flushes every file in turn, and sockets are torn down afterwards).
     func flushAtDeath(_ p: Int) -> Int64 {
-        storage.flushEnd(p, bytes: dirtyBytes(p, at: events.now), at: events.now, now: events.now)
+        let flushedAt = storage.flushEnd(p, bytes: dirtyBytes(p, at: events.now), at: events.now, now: events.now)
+        return closesAOFFirst(p) ? storage.closeEnd(p, dirty: 0, at: flushedAt, now: events.now) : flushedAt
+    }
+
+    /// A rewritten AOF has a higher descriptor than most links, so the kernel closes it before them.
+    private func closesAOFFirst(_ p: Int) -> Bool {
+        children[p].hasRewrittenAOF && !storage.hasShutDown(p, at: events.now)
     }
 
     /// Keeps a dying process's bus port open while it closes its files on NFS. Returns false on a local disk, where the
@@ -66,12 +74,11 @@ extension ClusterSimulation {
     /// before the port closes ping a process that never answers, and so flag it PFAIL sooner. In a clean shutdown the
     /// server closes its ports itself (closeListeningSockets), so peers are refused from the start.
     ///
-    /// Two things differ in reality. A rewritten AOF has a higher descriptor than most links, and is closed before
-    /// them. And at a round trip of 50 ms, half of the simulated peers reconnect in time, whereas real peers run in
-    /// step: either all do (recovery after 7.1 s) or none does (8.5 s).
+    /// At a round trip of 50 ms, half of the simulated peers reconnect in time, whereas real peers run in step:
+    /// either all do (recovery after 7.1 s) or none does (8.5 s).
     func lingerOnStorage(_ p: Int, at time: Int64) -> Bool {
         guard storage.onNFS else { return false }
-        let filesClosedAt = storage.closeFiles(p, at: time, now: events.now)
+        let filesClosedAt = storage.closeFiles(p, isAOFClosed: closesAOFFirst(p), at: time, now: events.now)
         if !storage.hasShutDown(p, at: events.now) {
             keepPortOpen(p, until: filesClosedAt)
         } else if filesClosedAt < ClusterSimulation.never {
@@ -99,6 +106,7 @@ extension ClusterSimulation {
         storage.add(
             Storage.Outage(kind: kind, from: events.now, until: end, hits: mask(targets), isHostWide: isHostWide))
         for p in targets { storage.prolongSync(p, now: events.now) }
+        for p in targets where storage.childWrites[p] != nil { shareDisk(of: p) }
     }
 
     /// Drops all packets of these processes' hosts, including those to the NFS server.

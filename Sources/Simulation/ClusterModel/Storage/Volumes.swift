@@ -90,8 +90,8 @@ extension Storage {
     }
 
     /// Closes a dying process's AOF, and then releases its lock on nodes.conf. Returns when the AOF is closed.
-    mutating func closeFiles(_ p: Int, at time: Int64, now: Int64) -> Int64 {
-        let aofClosedAt = closeEnd(p, dirty: 0, at: time, now: now)
+    mutating func closeFiles(_ p: Int, isAOFClosed: Bool, at time: Int64, now: Int64) -> Int64 {
+        let aofClosedAt = isAOFClosed ? time : closeEnd(p, dirty: 0, at: time, now: now)
         volumes[p].lock.release(at: closeEnd(p, dirty: 0, at: aofClosedAt, now: now))
         return aofClosedAt
     }

@@ -201,6 +201,7 @@ extension ClusterSimulation {
             processes[p].stalledUntil <= time, !isLoadingDuringSync(p),
             nodes[p].conf.allowReadsWhenDown || !isStuckImporting(p)
         else { return false }
+        if processes[p].isSavingBeforeExit, processes[p].writesPausedUntil > time { return false }
         return nodes[p].isMaster || nodes[p].replication.linkUp || nodes[p].conf.servesStaleData
     }
 

@@ -9,7 +9,7 @@ extension ClusterSimulation {
     /// scenario has no further step and restarts no server outside Kubernetes.
     package var isSettled: Bool {
         if availability.any.isDown || pods?.awaitsOperator(self) == true { return false }
-        if network.reachability.hasGreyFault(at: now) { return false }
+        if network.reachability.hasGreyFault(at: now) || awaitsRequestedChild { return false }
         guard (0..<count).allSatisfy({ isSteady($0) || staysDown($0) }), !awaitsMigration else { return false }
         return (0..<count).allSatisfy { processes[$0].state != .running || hasCurrentView($0) }
     }

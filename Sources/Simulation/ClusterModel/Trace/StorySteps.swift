@@ -35,6 +35,7 @@ extension ClusterSimulation {
         case .freeze(_, let duration): "\(targetNames) stopped (SIGSTOP)" + durationClause(duration)
         case .fillDisk(_, let duration): "no space left on the volume of \(targetNames)" + durationClause(duration)
         case .stallDisk(_, let duration): "the disk stalls for \(targetNames)" + durationClause(duration)
+        case .fork(_, let kind): "\(kind.command) is sent to \(targetNames)"
         case .crashLoop: "\(targetNames) crashes, and fails at each start from now on"
         case .lagReplicas(_, let lag, let duration):
             "replication lags by \(durationText(lag))" + durationClause(duration)

@@ -44,7 +44,7 @@ package struct Watch: Sendable {
         package let process: Int
         package let kind: Kind
 
-        package enum Kind: Sendable { case answers, refuses, silent, loading }
+        package enum Kind: Sendable { case answers, refuses, silent, loading, saving }
     }
 
     /// The printed fields of an entry, except ping, pong and link state.
