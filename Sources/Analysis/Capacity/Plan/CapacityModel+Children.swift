@@ -12,7 +12,9 @@ extension CapacityModel {
 
     /// The time that a child needs to write a file of this size, if no other child shares its disk.
     func secondsToSave(_ bytes: Double) -> Double {
-        bytes / min(speeds.server.snapshotRate, knownStorageBandwidth ?? .infinity)
+        let speed: Double = speeds.server.snapshotRate
+        guard demand.hardware.storageBandwidth < speed else { return bytes / speed }
+        return bytes / (knownStorageBandwidth ?? speed)
     }
 
     /// - Parameters:

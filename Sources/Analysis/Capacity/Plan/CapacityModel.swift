@@ -174,7 +174,7 @@ package struct CapacityModel: Sendable {
         let reads = reads(kind.shard.reads(of: amounts), server, replicas: kind.replicas)
         let stream = writes * bytes.stream + expiriesPerSecond(keys: keysWithoutEviction, writes: writes) * bytes.expiry
         let snapshot = keys > 0 ? keys * snapshotPerKey * kind.shard.snapshot / kind.shard.memory : 0
-        let childSeconds = snapshot / speeds.server.snapshotRate
+        let childSeconds = secondsToSave(snapshot)
         let files = FileUse(
             snapshot: snapshot, stream: stream, writes: writes, conf: model.conf, directives: directives,
             childSeconds: childSeconds, receivesCopies: storesResyncs)
