@@ -1,4 +1,3 @@
-import FoundationEssentials
 import InputFields
 import RedisText
 import SavedText
@@ -105,7 +104,11 @@ struct FoundFiles {
     /// Adds the directory's environment file to the candidates. An empty file is not added: its path is returned for
     /// the caller to decide. In all other cases the result is nil.
     private mutating func readEnvironment(_ log: DiagnosticLog) -> String? {
-        let entries = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
+        let entries: [String] = names(in: path, log) ?? []
+        // Any of these may be input, which only its content would show.
+        for entry in entries.filter(Self.mayHoldText).map({ FolderEntry("\(path)/\($0)") }) where !entry.isFolder {
+            if let denial = entry.denial { log.add(denial) }
+        }
         let paths = Self.environmentNames(among: entries, in: path).map { "\(path)/\($0)" }
         guard let environmentPath = paths.first else { return nil }
         if paths.count > 1 {
@@ -125,7 +128,7 @@ struct FoundFiles {
 
     private mutating func listScenarios(_ log: DiagnosticLog) {
         let directory = path + "/scenarios"
-        for name in names(in: directory, log) ?? [] {
+        for name in scenarioNames(in: directory, log) {
             let filePath = "\(directory)/\(name)"
             guard PathText.isYAML(name), let dot = name.lastIndex(of: ".") else {
                 texts.unread.append(
@@ -150,18 +153,19 @@ struct FoundFiles {
     /// The sorted names in a directory, without dot files. Nil if it is missing, or after logging an error.
     private func names(in directory: String, _ log: DiagnosticLog) -> [String]? {
         guard SourceFile.exists(directory) else { return nil }
-        guard let found = try? FileManager.default.contentsOfDirectory(atPath: directory) else {
-            log.error(
-                at: .start(of: directory), "can't be listed", "it is not a directory, or not readable",
-                instead: "make it a readable directory")
+        do { return try FolderEntry.names(in: directory) } catch {
+            log.add(error)
             return nil
         }
-        let visible = found.filter { !$0.hasPrefix(".") }.sorted()
+    }
+
+    private func scenarioNames(in directory: String, _ log: DiagnosticLog) -> [String] {
+        let visible: [String] = names(in: directory, log) ?? []
         guard visible.count <= Self.fileLimit else {
             log.error(
                 at: .start(of: directory), "\(visible.count) files", "at most \(Self.fileLimit) are read",
                 instead: "put the objects into fewer files")
-            return nil
+            return []
         }
         return visible
     }

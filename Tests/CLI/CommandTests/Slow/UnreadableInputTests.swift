@@ -19,6 +19,7 @@ struct UnreadableInputTests {
         ("mkdir -m 0 kubernetes/more", "kubernetes/more:1:1: can't be listed"),
         ("mkdir -p kubernetes/more/a && chmod 444 kubernetes/more", "kubernetes/more:1:1: can't be listed"),
         ("touch kubernetes/roles.txt && chmod 0 kubernetes/roles.txt", "roles.txt:1:1: can't be read"),
+        ("touch nodes.txt && chmod 0 nodes.txt", "nodes.txt:1:1: can't be read"),
     ])
     func aModelIsRefused(change: String, message: String) throws {
         let result: Tool.Result = try run("check", on: "two-nodes-six-pods", after: change)
