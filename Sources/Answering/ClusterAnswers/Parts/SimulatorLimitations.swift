@@ -11,13 +11,11 @@ package enum SimulatorLimitations {
         "The single slots of a resharding, which change owner in batches.",
         "Servers that Valkey 8.1 and later re-add automatically after CLUSTER RESET or FORGET.",
         "Pod preemption, per-worker volume limits, kubelet evictions and cluster autoscaling.",
-        "Memory outside full resyncs: an AOF rewrite or a snapshot kills no server. Fork pauses count only for "
-            + "latency and false failovers.",
+        "Pauses of routine forks, except in latency and false failovers.",
         "Bursts of writes. Unless the workload lists its shards, each is as large and as busy as the busiest.",
         "CPU use by other pods on the worker, unless environment.process.busyNeighbours is set.",
         "The bandwidth that clients use. Partial packet loss does not slow down a full resync, NFS or the kubelet.",
-        "NFS: freezes are underestimated if round trips take 1 s or more, and a SIGKILL after an AOF rewrite is "
-            + "simulated as if there had been no rewrite.",
+        "NFS: freezes are underestimated if round trips take 1 s or more.",
         "Releases after \(newest).",
     ]
 

@@ -55,7 +55,7 @@ package struct SettingGroup: Sendable {
                 "unexplained": "The fraction of the memory that a measurement could not see.",
                 "replicaReads": "The fraction of reads that replicas serve.",
                 "hardware.workerBandwidth": "The network link of a worker.",
-                "hardware.storageBandwidth": "The link of the storage server.",
+                "hardware.storageBandwidth": "The link of the NFS server, or the write speed of a disk.",
                 "expect.latency.p99": "The latency objective at the server's socket.",
                 "expect.availability": "The fraction of requests to answer in time.",
                 "expect.timeout": "The time after which a request has failed.",
