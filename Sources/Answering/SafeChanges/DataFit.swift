@@ -59,7 +59,13 @@ struct DataFit {
     }
 
     private static func fatalLimits(of model: SystemModel, at demand: Demand) -> [LimitUse] {
-        CapacityModel(model, placesPods: false)?.limits(demand, .server).filter { $0.isViolated && $0.isFatal } ?? []
+        guard let capacity = CapacityModel(model, placesPods: false) else { return [] }
+        let measured: [MemoryStack] = capacity.uses(demand).map { $0.memory.stack(.measured) }
+        return capacity.limits(demand, .server).filter { limit in
+            // A server is killed as soon as it needs again what it has needed before.
+            let isBelowPeak: Bool = limit.name == .memoryLimit && measured.contains { $0.resident > limit.capacity }
+            return limit.isViolated && (limit.isFatal || isBelowPeak)
+        }
     }
 
     /// Describes the shortage if a master gets `factor` times its data, and may use the fraction `fill` of its room.

@@ -29,6 +29,9 @@ struct OrderText {
     /// In words. A headline refers to the table for a longer one.
     private static let longestInstruction: Int = 18
 
+    private static let accumulation: String =
+        "No sizes last while keys accumulate at this rate. Give them a TTL, or delete them regularly."
+
     private var demand: Demand { plan.model.demand }
     private var worker: String { plan.model.site.isBare ? "host" : "worker" }
     private var today: SizeComparison { SizeComparison(plan.model) }
@@ -132,6 +135,7 @@ struct OrderText {
         guard case .noSizes(let left) = purchase else {
             return demand.grows ? "Nothing to buy for the next \(Phrase.months(period))." : "Nothing to buy."
         }
+        if demand.hasMeasuredGrowth { return Self.accumulation }
         if left <= months { return "No limit is reached, but no sizes give the margin of demand.headroom." }
         return "Nothing to buy yet, but no sizes were found that last for \(Phrase.months(period))."
     }
@@ -241,6 +245,7 @@ struct OrderText {
     private func refusal(_ obstacles: [LimitUse]) -> String {
         // A missed latency target follows from any other limit that stays.
         let cause = obstacles.first { $0.name != .latency }
+        if demand.hasMeasuredGrowth, obstacles.isEmpty { return Self.accumulation }
         guard let limit = cause ?? obstacles.first else {
             return "No option was found that Rehearse can model. Split the workload over several clusters."
         }
