@@ -1,7 +1,11 @@
-"""etcd, kube-apiserver and the controllers of StatefulSets and claims, on a loopback address of their own."""
+"""etcd, kube-apiserver and the controllers of StatefulSets and claims, on a loopback address of their own.
+
+NETWORK sets its first two numbers, such as 127.5.
+"""
 
 import http.client
 import json
+import os
 import secrets
 import ssl
 import subprocess
@@ -27,7 +31,7 @@ class ControlPlane:
     def __init__(self, tools, folder):
         self.tools = tools
         self.folder = folder
-        self.network = f"127.{1 + secrets.randbelow(254)}"
+        self.network = os.environ.get("NETWORK", f"127.{1 + secrets.randbelow(254)}")
         self.address = f"{self.network}.0.1"
         self.url = f"https://{self.address}:6443"
         self.kubeconfig = folder / "kubeconfig"

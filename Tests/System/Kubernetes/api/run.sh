@@ -1,6 +1,7 @@
 #!/bin/sh
 # Usage: run.sh REHEARSE [CASE...]
 # Tests rehearse apply with a real API server, kubectl, Helm and servers, all on loopback. See docs/contributing.md.
+# With SCRIPT=rendering.py, it tests the verdicts for charts and kustomizations instead.
 set -eu
 here=$(dirname "$(readlink -f "$0")")
 build=$(readlink -m "$here/../../../../.build/api-test")
@@ -25,4 +26,4 @@ provide helm4 kubernetes-helm=4.2
 provide redis redis-server=7.2.11
 provide valkey valkey-server=9.0.3
 
-PYTHONPATH=$here/../library exec python3 -B "$here/main.py" "$build" "$@"
+PYTHONPATH=$here/../library exec python3 -B "$here/${SCRIPT:-main.py}" "$build" "$@"
