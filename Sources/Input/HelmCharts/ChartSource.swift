@@ -120,7 +120,7 @@ package struct ChartSource: Sendable {
                 instead: "to get a chart from a repository, run helm pull first")
         }
         switch try template(values) {
-        case .output(let text) where text.contains("kind:"): return text
+        case .output(let text) where text.contains("kind:") || text.contains("\"kind\""): return text
         case .output: throw error("the chart renders no objects", "nothing is enabled", instead: "check the values")
         case .failure(let message): throw refusal(message, values)
         }

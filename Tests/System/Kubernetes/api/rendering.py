@@ -1,11 +1,13 @@
-"""Usage: rendering.py BUILD REHEARSE [FIRST_SEED [COUNT]]. run.sh starts it.
+"""Usage: rendering.py BUILD REHEARSE [SEED...]. run.sh starts it.
 
 Compares the verdicts for drawn charts and kustomizations with those for the objects that their install creates on a
 real API server. All forecasts are saved before anything is installed.
 """
 
+import itertools
 import json
 import os
+import re
 import shutil
 import signal
 import subprocess
@@ -21,11 +23,10 @@ VERDICTS = {0: "passes", 2: "fails", 3: "undecided"}
 
 
 class Trial:
-    def __init__(self, source: Source, number: int, results: Path, plane: ControlPlane, program: Path) -> None:
+    def __init__(self, source: Source, helm: str, results: Path, plane: ControlPlane, program: Path) -> None:
         self.source = source
         self.folder = results / source.name
         self.program = program
-        helm = "helm3" if number % 4 == 0 else "helm4"
         path = f"{plane.tools / helm}/bin:{plane.tools}/kubernetes/bin:{os.environ['PATH']}"
         self.environment = {"PATH": path, "HOME": str(plane.folder), "KUBECONFIG": str(plane.kubeconfig)}
         for name, text in source.files.items():
@@ -48,6 +49,16 @@ class Trial:
         for command in self.source.preparation:
             self.run(command)
         return self.verdict(self.source.arguments)
+
+    def advised(self) -> str | None:
+        """The verdict for the output of the command that an undecided forecast names, if it names one."""
+        answer = " ".join((self.folder / "log").read_text().split())
+        advice = re.search(r"output of (helm template .*?) instead", answer)
+        if not advice:
+            return None
+        command = advice[1].replace("RELEASE", "shop")
+        (self.folder / "advised.yaml").write_text(self.run(f"{command} -n {self.source.name}").stdout)
+        return self.verdict(f"advised.yaml -n {self.source.name}")
 
     def installed(self) -> str:
         for command in self.source.install:
@@ -78,21 +89,24 @@ def compare(trials: list[Trial], results: Path) -> bool:
     (results / "forecasts.json").write_text(json.dumps(forecasts, indent=1) + "\n")
     counts = {"same": 0, "undecided": 0, "WRONG": 0}
     for trial in trials:
-        forecast, truth = forecasts[trial.source.name], trial.installed()
-        outcome = "undecided" if forecast == "undecided" else "same" if forecast == truth != "error" else "WRONG"
+        forecast, advised, truth = forecasts[trial.source.name], trial.advised(), trial.installed()
+        if forecast not in (truth, "undecided") or advised not in (truth, None) or truth == "error":
+            outcome = "WRONG"
+        else:
+            outcome = "undecided" if forecast == "undecided" else "same"
         counts[outcome] += 1
-        features = " ".join(trial.source.features)
-        print(f"{outcome:9}  {trial.source.name:22}  files: {forecast:9}  installed: {truth:9}  {features}", flush=True)
+        verdicts = f"files: {forecast:9}  installed: {truth:9}  advised: {advised or '-':9}"
+        print(f"{outcome:9}  {trial.source.name:22}  {verdicts}  {' '.join(trial.source.features)}", flush=True)
     print(", ".join(f"{count} {outcome.lower()}" for outcome, count in counts.items()))
     return counts["WRONG"] == 0 and 4 * counts["undecided"] <= len(trials)
 
 
-def main(build: str, program: str, first: str = "0", count: str = "40") -> None:
+def main(build: str, program: str, *seeds: str) -> None:
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     results = Path(build, "results", "rendering")
     shutil.rmtree(results, ignore_errors=True)
     results.mkdir(parents=True)
-    sources = [drawn(seed) for seed in range(int(first), int(first) + int(count))]
+    sources = [drawn(int(seed)) for seed in seeds or range(40)]
     with tempfile.TemporaryDirectory() as scratch:
         plane = ControlPlane(Path(build, "tools"), Path(scratch))
         try:
@@ -100,7 +114,8 @@ def main(build: str, program: str, first: str = "0", count: str = "40") -> None:
             prepare(plane, [source.name for source in sources])
             nodes = [{"apiVersion": "v1", "kind": "Node", **node} for node in plane.call("GET", "nodes")["items"]]
             (results / "nodes.yaml").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": nodes}))
-            trials = [Trial(source, n, results, plane, Path(program).resolve()) for n, source in enumerate(sources)]
+            helms = itertools.cycle(["helm3", "helm4", "helm4", "helm3"])
+            trials = [Trial(source, next(helms), results, plane, Path(program).resolve()) for source in sources]
             sys.exit(0 if compare(trials, results) else 1)
         finally:
             plane.stop()
