@@ -27,6 +27,18 @@ struct DeployedObjectTests {
         #expect(found == (isUnknown ? ["kustomization/extra"] : []))
     }
 
+    @Test(arguments: [false, true])
+    func aPatchMattersBesideADumpOnlyForManifests(hasManifests: Bool) throws {
+        let group: String = "kustomize.toolkit.fluxcd.io"
+        let model = try ScratchModel()
+        let ledger = try Ledger().write(isRunning: false)
+        let plain: String = try SourceFile.read(ledger.path + "/kubernetes/all.yaml").text
+        try model.write(plain.replacing("metadata: {name: ", with: "metadata: {uid: a, name: "), to: "dump.yaml")
+        try model.write(Ledger.object("Kustomization", "patches: [{patch: a}]", group: group), to: "sync.yaml")
+        if hasManifests { try model.write(plain, to: "new.yaml") }
+        #expect(try model.read().model.evidence.unread.map(\.id).contains("kustomization/extra") == hasManifests)
+    }
+
     @Test(arguments: [
         ("directory: {recurse: true}", false), ("directory: {exclude: a}", true), ("kustomize: {namePrefix: a}", true),
         ("plugin: {}", true),

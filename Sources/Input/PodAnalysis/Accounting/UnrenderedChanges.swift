@@ -10,9 +10,12 @@ package import SystemModel
 package struct UnrenderedChanges {
     package private(set) var notes = Notes()
     private let servers: String
+    /// The objects of a dump that manifests have replaced.
+    private let replaced: [ObjectKey]
 
     package init(_ objects: [ListedObject], _ deployment: KubernetesDeployment, _ directory: ModelDirectory) {
         servers = deployment.roster.sets[0].reference
+        replaced = directory.overlay.replacements.map(\.key)
         for gap in directory.renderings.flatMap(\.gaps) {
             notes.doubt(gap.id, gap.clause, of: servers, at: gap.location)
         }
@@ -20,14 +23,18 @@ package struct UnrenderedChanges {
         readGuessedRelease(objects, deployment)
     }
 
+    /// A dump shows the other objects as they were deployed.
+    private func isWritten(_ object: ListedObject) -> Bool {
+        !object.isLive || replaced.contains(where: object.key.matches)
+    }
+
     private mutating func readSyncs(_ objects: [ListedObject]) {
         let syncs: [(ListedObject, GitOpsSync)] = objects.compactMap { object in GitOpsSync(object).map { (object, $0) }
         }
         guard !syncs.isEmpty else { return }
         let use = ObjectUse(objects)
-        // A dump shows the objects as they were deployed.
         let written: [ListedObject] = objects.filter { object in
-            !object.isLive && object.key.isNamespaced && use.mayAffectServers(object.node)
+            isWritten(object) && object.key.isNamespaced && use.mayAffectServers(object.node)
                 && object.node["apiVersion"]?.text?.contains(/fluxcd\.io|argoproj\.io/) != true
         }
         for (object, sync) in syncs where !written.isEmpty {
@@ -46,7 +53,7 @@ package struct UnrenderedChanges {
         let sets: [StatefulSet] = deployment.roster.sets
         let claims: [String] = sets.flatMap { $0.claims(ordinal: 0) }.map(\.name)
         let owner: ListedObject? = objects.first { $0.key.isWorkload && $0.key.name == sets[0].name }
-        guard owner?.isLive != true, owner?.node.mentions(HelmRelease.placeholder) != false else { return }
+        guard owner.map(isWritten) != false, owner?.node.mentions(HelmRelease.placeholder) != false else { return }
         func isGuessed(_ key: String, _ value: YAMLNode) -> Bool {
             labels[key].map { HelmRelease.mayBecome($0, value.text ?? "") } ?? false
         }
