@@ -142,7 +142,8 @@ package struct ClusterInput: Sendable {
         guard let options = host.kubectlOptions else {
             return CommandText.followUp(name, paths + words + flags, overrides)
         }
-        return "kubectl " + CommandText.of(name, options + paths.filter { $0 != "-" } + words + flags, overrides)
+        return "kubectl "
+            + CommandText.suggestion(name, options + paths.filter { $0 != "-" } + words + flags, overrides)
     }
 
     package func replacing(paths: [String]? = nil, overrides: [String]? = nil) -> ClusterInput {

@@ -105,8 +105,8 @@ package final class ModelDirectory {
         // Nil if the model is a directory, where a new file is picked up without being named.
         let folder = root.firstFile.map { file in file.lastIndex(of: "/").map { String(file[...$0]) } ?? "" }
         let prefix = folder ?? manifestRoot + "/"
-        let candidates = (names + names.map { "more-\($0)" }).map { "\(prefix)\($0).yaml" }
-        let path = candidates.first { !SourceFile.exists($0) } ?? "another.yaml"
+        let candidates = names.map { "\(prefix)\($0).yaml" }
+        let path = candidates.first { !SourceFile.exists($0) } ?? UnusedPath.after(candidates[0])
         return "> \(ShellArgument.quoted(path))" + (folder == nil ? "" : ", and pass that file as well")
     }
 

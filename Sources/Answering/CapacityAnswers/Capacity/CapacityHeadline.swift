@@ -3,6 +3,7 @@ import ClusterAnswers
 import Dataset
 import LoadSimulator
 import Results
+import SavedText
 import Settings
 import Statistics
 import SystemModel
@@ -219,7 +220,7 @@ struct CapacityHeadline {
         guard plan.model.site.isBare else {
             return
                 "the files don't say how much \(resources) the workers have, and the pods request less than they need "
-                + "(kubectl get nodes -o yaml > nodes.yaml, and pass that file too)"
+                + "(kubectl get nodes -o yaml > \(UnusedPath.like("nodes.yaml")), and pass that file too)"
         }
         let host = plan.model.site.workers.first?.name ?? "host"
         return "the files don't say how much \(resources) the hosts have (in environment.yaml, hosts: "

@@ -1,6 +1,7 @@
 import Capacity
 import Kubernetes
 package import Results
+import SavedText
 package import Survival
 import SystemModel
 import Wording
@@ -158,7 +159,8 @@ package struct MissingEvidenceText {
         case .roles, .replicaCount: rolesCommand ?? serverQuery
         case .placement where state.kubernetes != nil, .manifests: kubernetesQuery
         case .storage where model.isOnNFS: "rehearse CLUSTER --set \(NFSService.setting)=redundant    # or single"
-        case .storage: "kubectl get storageclass,pv -o yaml > storage.yaml    # and pass that file too"
+        case .storage: "kubectl get storageclass,pv -o yaml > \(UnusedPath.like("storage.yaml"))"
+                + "    # and pass that file too"
         case .storageZone:
             "rehearse CLUSTER --set \(NFSService.setting)=outside    # or redundant, if it spans zones"
         case .zones: zonesCommand
@@ -181,7 +183,8 @@ package struct MissingEvidenceText {
             "echo 'vouch operator: REASON' >> rehearse.policy    # if it acts like \(release?.simulatedTag ?? ""); "
                 + "pass that file with --policy"
         case .clusterOperator where release?.isKnown == false:
-            "kubectl get pods -n OPERATOR_NAMESPACE -o yaml > operator.yaml    # and pass that file too"
+            "kubectl get pods -n OPERATOR_NAMESPACE -o yaml > \(UnusedPath.like("operator.yaml"))"
+                + "    # and pass that file too"
         case .restartProcedure, .moreRuns, .moreTime, .clusterOperator: nil
         }
     }
@@ -196,17 +199,20 @@ package struct MissingEvidenceText {
         guard state.kubernetes == nil, model.evidence.placement != .unknown else { return kubernetesQuery }
         // An ID with a colon is a host:port address.
         let address = state.servers.first { $0.health.value != .down && $0.id.contains(":") }?.id
-        return "rehearse import \(address.map(Phrase.shellQuoted) ?? "HOST:PORT") -o cluster && rehearse cluster"
+        let folder: String = UnusedPath.like("cluster")
+        return "rehearse import \(address.map(Phrase.shellQuoted) ?? "HOST:PORT") -o \(folder) && rehearse \(folder)"
     }
 
     private var zonesCommand: String {
         guard state.kubernetes != nil else {
             guard model.evidence.placement != .unknown else { return kubernetesQuery }
             return
-                "rehearse check CLUSTER --starter > environment.yaml    # add zone: NAME to each host; pass it too"
+                "rehearse check CLUSTER --starter > \(UnusedPath.like("environment.yaml"))"
+                + "    # add zone: NAME to each host; pass it too"
         }
         guard model.evidence.workers.isKnown, let worker = state.workersWithoutZone.first else {
-            return "kubectl get nodes -o yaml > nodes.yaml    # and pass that file too"
+            return "kubectl get nodes -o yaml > \(UnusedPath.like("nodes.yaml"))"
+                + "    # and pass that file too"
         }
         return "kubectl label node \(Phrase.shellQuoted(worker)) topology.kubernetes.io/zone=ZONE    # for each worker"
     }
