@@ -28,6 +28,8 @@ package struct BrokenSlot: Sendable, Equatable {
     /// The present masters of both shards; nil if a shard has none.
     package let source: Int?
     package let target: Int?
+    /// The master whose CLUSTER NODES still marks the slot; nil if both were replaced.
+    package let witness: Int?
 }
 
 extension ClusterSimulation {
@@ -94,11 +96,14 @@ extension ClusterSimulation {
     }
 
     private func breakage(of slot: OpenSlot) -> BrokenSlot? {
-        slot.replaced.map { replaced in
-            BrokenSlot(
-                replaced: replaced, wasSource: replaced == slot.source, source: newestOwner(of: slot.part),
-                target: slot.partOfTarget.flatMap(newestOwner))
-        }
+        guard let replaced = slot.replaced else { return nil }
+        let source: Int? = newestOwner(of: slot.part)
+        let target: Int? = slot.partOfTarget.flatMap(newestOwner)
+        let wasSource: Bool = replaced == slot.source
+        let isMarked: Bool = wasSource ? target == slot.target && slot.isImporting : source == slot.source
+        return BrokenSlot(
+            replaced: replaced, wasSource: wasSource, source: source, target: target,
+            witness: isMarked ? (wasSource ? target : source) : nil)
     }
 
     private func isReplaced(_ master: Int, asOwnerOf part: Int?) -> Bool {
