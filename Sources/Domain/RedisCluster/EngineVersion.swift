@@ -23,6 +23,7 @@ package struct EngineVersion: Sendable {
     package static let all = resolving([
         Entry(ServerVersion(.redis, 4, 0), read: "4.0.14") {
             $0.rules.nanosecondsToFreeKey = 2300
+            $0.rules.nanosecondsToDescribeNode = 20_000
             $0.oldestRead = ServerVersion(.redis, 6, 0, upTo: 5)
             $0.allocator = "jemalloc-4.0.3"
             $0.defaults.disklessSync = false
@@ -70,6 +71,7 @@ package struct EngineVersion: Sendable {
         },
         Entry(ServerVersion(.redis, 6, 2, upTo: 7), after: ServerVersion(.redis, 6, 0), read: "6.2.5") {
             $0.rules.endsPause = false
+            $0.rules.nanosecondsToDescribeNode = 1300
             $0.rules.handsOverBetweenTicks = true
             $0.rules.reconnectsAtOnce = true
         },

@@ -165,8 +165,8 @@ package struct Environment: Sendable {
         /// This is too much for many dead peers. Valkey 9.0.3 needs 145 µs for the first and 21 µs for each further
         /// one (thread CPU time on loopback), so a tick with 250 takes 5.4 ms, and 31 ms here. A replica reads no
         /// packet in that pass before it picks its epoch (clusterCron), so simulated elections collide too often. With
-        /// 70 of 200 masters killed, 21 µs takes the downtime from 30.3 s to 28.4 s. The default stays because the
-        /// model lacks other costs: at 2,000 nodes, saving nodes.conf takes 5 ms and a broadcast 25 ms or more.
+        /// 70 of 200 masters killed, 21 µs takes the downtime from 30.3 s to 28.4 s. The default stays because
+        /// it errs on the safe side, and elections of that size have not been measured on a host for each server.
         package var connectCost = Distribution.lognormal(p50: 105_000, p99: 400_000)
         /// From exec to the first tick, with an empty dataset.
         package var startUp = Distribution.lognormal(p50: 15e6, p99: 60e6)

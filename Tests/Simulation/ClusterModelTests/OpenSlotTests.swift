@@ -48,7 +48,8 @@ struct OpenSlotTests {
         let masters: (source: Int, target: Int) = victim == 0 ? (3, 1) : (0, 4)
         #expect(
             outcome.brokenSlot
-                == BrokenSlot(replaced: victim, wasSource: victim == 0, source: masters.source, target: masters.target,
+                == BrokenSlot(
+                    replaced: victim, wasSource: victim == 0, source: masters.source, target: masters.target,
                     witness: 1 - victim))
         #expect(unservedSlots(simulation) == slotsDown)
         simulation.reopenSlots()

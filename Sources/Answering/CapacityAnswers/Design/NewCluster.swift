@@ -193,7 +193,8 @@ struct NewCluster {
         guard let folder = request.patchFolder else {
             var words: [String] = arguments
             if goalGate.seed == 1 { words.replace(["--seed", "1"], with: [String]()) }
-            answer.result.next = CommandText.suggestion("capacity", words + ["--patch", "new"], request.input.overrides)
+            answer.result.next = CommandText.suggestion(
+                "capacity", words + ["--patch", "new"], request.input.overrides)
             return
         }
         answer.result.next = "rehearse apply \(Phrase.shellQuoted(folder))"

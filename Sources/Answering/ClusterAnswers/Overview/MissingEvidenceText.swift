@@ -159,7 +159,8 @@ package struct MissingEvidenceText {
         case .roles, .replicaCount: rolesCommand ?? serverQuery
         case .placement where state.kubernetes != nil, .manifests: kubernetesQuery
         case .storage where model.isOnNFS: "rehearse CLUSTER --set \(NFSService.setting)=redundant    # or single"
-        case .storage: "kubectl get storageclass,pv -o yaml > \(UnusedPath.like("storage.yaml"))"
+        case .storage:
+            "kubectl get storageclass,pv -o yaml > \(UnusedPath.like("storage.yaml"))"
                 + "    # and pass that file too"
         case .storageZone:
             "rehearse CLUSTER --set \(NFSService.setting)=outside    # or redundant, if it spans zones"

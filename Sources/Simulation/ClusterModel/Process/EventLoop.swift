@@ -107,7 +107,7 @@ extension ClusterSimulation {
             if nodes[p].todo.rawValue != 0, !isLoadingRDB(p) { perform(.beforeSleep, p, &time) }
             if storage.appends, !storage.hasSyncedThisSecond(p, at: time) { flushAppendOnly(p, &time) }
             if queues.outgoing.isEmpty { break }
-            flush(p, at: time)
+            flush(p, &time)
         }
         process.pointee.busyUntil = time
         if watch.isOn { observe(p, at: time) }
@@ -282,7 +282,7 @@ extension ClusterSimulation {
         var time = start
         var timeoutComputedAt: Int64
         repeat {
-            flush(p, at: time)
+            flush(p, &time)
             timeoutComputedAt = time
             if underLoad || nodes[p].todo.rawValue != 0 { perform(.beforeSleep, p, &time) }
         } while !queues.outgoing.isEmpty
@@ -320,7 +320,7 @@ extension ClusterSimulation {
             case .identify(let connection, let peer): network.identify(connection, as: peer)
             case .closeAccepted(let connection):
                 network.closeAccepted(connection, by: p, at: time, &events)
-            case .save(let fsync): time = save(p, fsync: fsync, at: time)
+            case .save(let fsync): time = save(p, fsync: fsync, at: time + timeToDescribeTable(of: p))
             case .follow: follow(p, at: time)
             case .forgetOffset: forgetOffset(p, at: time)
             case .stopFollowing: stopFollowing(p, at: time)
@@ -356,9 +356,11 @@ extension ClusterSimulation {
 
     /// Sends the queued messages at `time`. If storage blocks the process for long, they are kept until it resumes.
     @inline(__always)
-    func flush(_ p: Int, at time: Int64) {
+    func flush(_ p: Int, _ time: inout Int64) {
         if time - events.now > ClusterSimulation.longWait {
             deferSends(p, until: time)
+        } else if queues.outgoing.count > Self.calibratedPeers {
+            broadcast(from: p, &time)
         } else {
             for position in queues.outgoing.indices {
                 network.transmit(queues.outgoing[position], from: p, at: time, &events, &bus)
