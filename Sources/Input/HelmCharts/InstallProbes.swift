@@ -33,7 +33,6 @@ struct InstallProbes {
     }
 
     func gaps() throws -> [GeneratedText.Gap] {
-        let remedy: String = "pass the output of \(source.command) --dry-run=server instead"
         var gaps: [GeneratedText.Gap] = []
         func add(_ id: String, _ clause: String, _ site: Site?) {
             gaps.append(GeneratedText.Gap(id, clause, at: site.map(location) ?? .start(of: source.chart)))
@@ -68,6 +67,12 @@ struct InstallProbes {
             add("namespace", "the chart's objects depend on the namespace; state it with -n", site)
         }
         return gaps
+    }
+
+    /// Helm 3 asks the cluster for its APIs only with `--validate`, which Helm 4 refuses beside `--dry-run`.
+    private var remedy: String {
+        let isHelm3: Bool = (try? Renderer.run(["helm", "version", "--short"]))?.output.hasPrefix("v3.") == true
+        return "pass the output of \(source.command) --dry-run=server\(isHelm3 ? " --validate" : "") instead"
     }
 
     // MARK: Unknowns
