@@ -243,6 +243,7 @@ extension SystemModel {
         let announcesNames = pods.announced.contains { if case .podName = $0 { true } else { false } }
         let isRepaired = pods.hasRejoinHook || announcesNames || pods.clusterOperator?.repairsAddresses == true
         let dnsCacheTime = pods.peerLookup != nil || isRepaired ? environment.kubernetes.dnsLifetime : 0
-        return max(isRepaired ? 300_000_000_000 : 0, 3 * dnsCacheTime)
+        let pause = pods.startPause.ofInitContainers + pods.startPause.ofContainer
+        return max(isRepaired ? 300_000_000_000 : 0, 3 * dnsCacheTime) + pause
     }
 }

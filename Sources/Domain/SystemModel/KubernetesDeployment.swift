@@ -36,6 +36,7 @@ package struct KubernetesDeployment: Sendable {
     package var isFlushedAfterFullRestart = false
     /// Nil if a server starts without waiting for the other pods.
     package var peerLookup: PeerLookup?
+    package var startPause = StartPause()
     package var login = ServerLogin()
     /// The cluster's Kubernetes release; nil if neither the nodes nor environment.yaml state it.
     package var release: KubernetesRelease?

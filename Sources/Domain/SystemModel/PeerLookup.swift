@@ -10,11 +10,23 @@ package struct PeerLookup: Sendable, Equatable {
     package var unlistedPods: Set<String>
     /// The headless Service publishes Ready pods only.
     package var needsReadiness: Bool
+    /// The script runs once for each pod, before the server's container and its probes begin.
+    package var isInInitContainer = false
 
     package init(unlistedPods: Set<String> = [], needsReadiness: Bool = false) {
         self.unlistedPods = unlistedPods
         self.needsReadiness = needsReadiness
     }
+}
+
+/// The time that a pod's scripts sleep before they look up any name and start the server, ns.
+package struct StartPause: Sendable, Equatable {
+    /// Once for each pod.
+    package var ofInitContainers: Int64 = 0
+    /// At each start of the server's container.
+    package var ofContainer: Int64 = 0
+
+    package init() {}
 }
 
 extension KubernetesDeployment {

@@ -166,6 +166,15 @@ enum ShellPrograms {
         }
     }
 
+    /// `grep TEXT`, `grep -F TEXT` and `grep -v TEXT`, for a text whose only special character is the dot.
+    static func grepOutput(_ input: String, _ arguments: [String]) -> String? {
+        guard let text = arguments.last, text.wholeMatch(of: /[\w ,.:@=][\w ,.:@=-]*/) != nil,
+            arguments.dropLast().allSatisfy(["-F", "-v"].contains), ShellText.isKnown(input)
+        else { return nil }
+        return input.split(separator: "\n").filter { $0.contains(text) != arguments.contains("-v") }
+            .map { $0 + "\n" }.joined()
+    }
+
     /// `tr ',' ' '` and `tr -d '\r'`
     private static func trOutput(_ input: String, _ arguments: [String]) -> String? {
         func set(_ word: String) -> [Character] {
@@ -193,13 +202,13 @@ enum ShellPrograms {
     private static func cutOutput(_ rows: some Collection<String>, _ arguments: [String]) -> [String]? {
         // The arguments are joined by U+0001, so that one pattern matches both `-d:` and `-d :`.
         // Group 1 is the separator, and group 2 the field number.
-        let line = arguments.joined(separator: "\u{1}")
+        let line = arguments.filter { $0 != "-s" }.joined(separator: "\u{1}")
         guard let match = line.wholeMatch(of: /-d\x01?(.)\x01-f\x01?(\d{1,3})/), let column = Int(match.2),
             let separator = match.1.first, column > 0
         else { return nil }
-        return rows.map { row in
+        return rows.compactMap { row in
             let parts = row.split(separator: separator, omittingEmptySubsequences: false)
-            if parts.count == 1 { return row }
+            if parts.count == 1 { return arguments.contains("-s") ? nil : row }
             return parts.indices.contains(column - 1) ? String(parts[column - 1]) : ""
         }
     }
@@ -208,10 +217,18 @@ enum ShellPrograms {
     private static func awkOutput(_ rows: some Collection<String>, _ arguments: [String]) -> [String]? {
         // The arguments are joined as in `cutOutput`. Group 1 is the optional separator, and group 2 the field number.
         let line = ShellText.plain(arguments.joined(separator: "\u{1}"))
-        guard let match = line.wholeMatch(of: /(?:-F\x01?([^\x01 ])\x01)?\{ *print +\$(\d{1,3}) *;? *\}/),
+        // `awk -v a=TEXT '{$2 = a; print}'` replaces a field.
+        if let match = line.wholeMatch(of: /-v\x01(\w+)=([^\x01\\]*)\x01\{ *\$([1-9]) *= *(\w+) *; *print *;? *\}/),
+            match.1 == match.4, let column = Int(match.3)
+        {
+            return rows.map { row in
+                ShellText.split(row).enumerated().map { $0 == column - 1 ? String(match.2) : $1 }.joined(separator: " ")
+            }
+        }
+        guard let match = line.wholeMatch(of: /(?:-F\x01?([^\x01 ])\x01)?\{ *print +\$(\d{1,3}) *(; *exit *)?;? *\}/),
             let column = Int(match.2), column > 0
         else { return nil }
-        return rows.map { row in
+        return rows.prefix(match.3 == nil ? .max : 1).map { row in
             let parts: [String]
             if let separator = match.1?.first {
                 parts = row.split(separator: separator, omittingEmptySubsequences: false).map(String.init)

@@ -144,7 +144,12 @@ extension ShellRun {
 
     /// The variables of `while read -r A B`; nil for another condition.
     static func namesRead(by condition: [ShellScript.Statement]) -> [String]? {
-        guard condition.count == 1, case .command(let command) = condition[0] else { return nil }
+        guard condition.count == 1 else { return nil }
+        // `read line || [ -n "$line" ]` also takes a last line without a line feed.
+        if case .chain(let first, let rest) = condition[0], rest.count == 1, !rest[0].onSuccess {
+            return namesRead(by: [first])
+        }
+        guard case .command(let command) = condition[0] else { return nil }
         let words = command.words.map(\.text).drop(while: ShellScript.isAssignment)
         guard words.first == "read" else { return nil }
         return words.dropFirst().filter(ShellScript.isName)

@@ -31,6 +31,7 @@ extension ShellRun {
         var call = Call(words: [], isLast: !context.isInner && command.number == process.last)
         var isDeclaration = false
         let earlierReads = doubtfulReads
+        substitutionStatus = .success
         for word in command.words {
             if call.words.isEmpty, let (name, value) = assignment(word.text) {
                 call.variables.append((name, value))
@@ -53,6 +54,7 @@ extension ShellRun {
         for (name, value) in call.variables { assign(name, value) }
         if call.isDoubtful { process.doubtfulVariables.formUnion(call.variables.map(\.name)) }
         if !call.redirections.isEmpty { record(call) }
+        if sandbox != nil, substitutionStatus == .failure { return .failure }
         // The exit status is that of a command substitution, if one could not be evaluated.
         return call.variables.contains { $0.value.contains("$(") } ? .other : .success
     }
@@ -267,9 +269,7 @@ extension ShellRun {
         for redirection in call.redirections.reversed() {
             switch redirection {
             case .text(let lines): return Input(text: lines.map { $0.text + "\n" }.joined())
-            case .input(let file):
-                let text = ShellText.isKnown(file) ? script(ShellText.plain(path(file)))?.text : nil
-                return Input(text: text.map(ShellText.literal), origin: "cat \(file)")
+            case .input(let file): return Input(text: text(ofFile: file), origin: "cat \(file)")
             case .output, .other: continue
             }
         }
@@ -282,6 +282,7 @@ extension ShellRun {
         let absentFiles = name == "cat" ? call.arguments.filter { exists($0) == false }.map(ShellText.plain) : []
         record(call, absentFiles: absentFiles)
         captureOutput(call)
+        if let command = commands.last, let status = sandbox?.status(of: command) { return status }
         if refusals.obstacle != nil, refuses(FileWrite.all(by: name, Array(call.arguments)), of: name) {
             return .failure
         }
@@ -350,11 +351,10 @@ extension ShellRun {
             !call.redirections.contains(where: { if case .output = $0 { true } else { false } })
         else { return }
         let input = input(of: call)
-        let text = ShellPrograms.output(
-            of: call.words, input: input?.text, hostname: hostname,
-            file: { [self] in
-                ShellText.isKnown($0) ? script(ShellText.plain(path($0))).map { ShellText.literal($0.text) } : nil
-            }, process.shell ?? .bash)
+        let text =
+            commands.last.flatMap { sandbox?.output(of: $0) }
+            ?? ShellPrograms.output(
+                of: call.words, input: input?.text, hostname: hostname, file: text(ofFile:), process.shell ?? .bash)
         guard let text, (output?.text.utf8.count ?? 0) + text.utf8.count < Self.maxCapturedBytes else {
             output?.isKnown = false
             let earlierOrigin = output?.origin ?? ""

@@ -22,7 +22,7 @@ extension ShellRun {
     func exists(_ word: String) -> Bool? {
         guard ShellText.isKnown(word) else { return nil }
         let file = ShellText.plain(path(word))
-        if script(file) != nil { return true }
+        if script(file) != nil || sandbox?[file] != nil { return true }
         if environment.lacksCertificate(at: file) { return false }
         // Bitnami's charts test for this file in a directory that starts empty.
         if BitnamiLayout.allCases.contains(where: { $0.configuration == file }) { return false }
@@ -38,7 +38,7 @@ extension ShellRun.Command {
         var paths: [String] = FileWrite.all(by: name, Array(words.dropFirst()))
             .filter { $0.kind == .file || $0.kind == .directory }.map(\.path)
         for case .output(let file, _) in redirections { paths.append(file) }
-        return paths.map { $0.hasPrefix("/") || directory.isEmpty ? $0 : "\(directory)/\($0)" }
+        return paths.map(path)
     }
 
     /// Whether it writes no file apart from its `writtenPaths`.

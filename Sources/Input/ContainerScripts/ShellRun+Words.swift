@@ -229,7 +229,8 @@ extension ShellRun {
                 run.context.isSubstituted = true
                 run.context.input = nil
                 run.process.documents = script.documents
-                return run.run(script.statements)
+                run.substitutionStatus = run.run(script.statements)
+                return run.substitutionStatus
             }
         }
         guard printed.isKnown else { return ShellText.unknown("$(\(printed.origin))") }

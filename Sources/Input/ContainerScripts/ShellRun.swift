@@ -7,7 +7,7 @@ import SavedText
 /// their commands are marked as conditional. Budgets bound the time and memory for any script.
 ///
 /// This file has the state and the dispatch of statements. Extensions handle simple commands (+Programs), child shells
-/// (+Runners), conditions and loops (+Conditions, +Branches), expansion (+Words) and failing commands (+Refusals).
+/// (+Runners), pipes (+Streams), conditions and loops (+Conditions, +Branches), expansion (+Words) and failing commands (+Refusals).
 package struct ShellRun {
     /// A program invocation.
     package struct Command: Sendable {
@@ -176,6 +176,9 @@ package struct ShellRun {
     /// The variables for an image's scripts that the traced scripts set. A conditional value counts as unknown.
     var assignedVariables: [String: String] = [:]
     var refusals = Refusals()
+    var sandbox: ScriptSandbox?
+    /// The exit status of the last command substitution.
+    var substitutionStatus = ExitStatus.success
     /// A program such as gosu runs a command as another user.
     var switchesUser = false
     /// Some statements may or may not run in the pod.
@@ -235,6 +238,8 @@ package struct ShellRun {
         guard remainingBytes > 0 else { return }
         commands.append(command)
         commands[commands.count - 1].number = commands.count
+        sandbox?.run(command)
+        if sandbox?.isFinished == true { remainingSteps = 0 }
     }
 
     /// The commands that ran before `end`, or all commands if it is nil.
@@ -342,57 +347,5 @@ package struct ShellRun {
             }
         }
         return exitStatus
-    }
-
-    /// Runs a pipeline: each command reads the output of the previous one.
-    mutating func pipe(_ parts: [ShellScript.Statement]) -> ExitStatus {
-        let saved = context
-        defer { context = saved }
-        for part in parts.dropLast() {
-            let firstCommandIndex = commands.count
-            let printed = captured { $0.inSubshell { $0.run(part) } }
-            var isCommandOutput = false
-            if case .command = part {
-                isCommandOutput = commands[firstCommandIndex...].count { !$0.isSubstituted } == 1
-            }
-            context.input = Input(
-                text: printed.isKnown ? printed.text : nil, origin: printed.isKnown ? printed.text : printed.origin,
-                isCommandOutput: isCommandOutput)
-        }
-        return parts.last.map { last in belowTopLevel { $0.run(last) } } ?? .success
-    }
-
-    /// Runs `body`, and returns its standard output.
-    mutating func captured(_ body: (inout Self) -> ExitStatus) -> Output {
-        let saved = (output, context.output, context.isSilent)
-        output = Output()
-        context.output = nil
-        context.isSilent = false
-        defer { (output, context.output, context.isSilent) = saved }
-        _ = body(&self)
-        return output ?? Output()
-    }
-
-    /// `{ echo a; echo b; } >> FILE`
-    mutating func redirect(
-        _ statement: ShellScript.Statement, _ redirections: [ShellScript.Redirection]
-    ) -> ExitStatus {
-        let saved = context
-        defer { context = saved }
-        for redirection in redirections.map({ expanded($0) }) {
-            switch redirection {
-            case .output(let file, let appends):
-                let openStatus = exitingOnError { $0.refuses([.file(file)], of: "a redirection") ? .failure : .success }
-                if openStatus == .failure { return .failure }
-                // Record the truncation as `: > FILE`. The commands inside the statement then append to the file.
-                if !appends { add(Command(words: [":"], redirections: [redirection])) }
-                context.output = file
-            case .text(let lines): context.input = Input(text: lines.map { $0.text + "\n" }.joined())
-            case .input(let file): context.input = Input(origin: "cat \(file)")
-            case .other: continue
-            }
-        }
-        if redirections.contains(.elsewhere) { context.isSilent = true }
-        return belowTopLevel { $0.run(statement) }
     }
 }

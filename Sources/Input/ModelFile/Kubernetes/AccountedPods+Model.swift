@@ -109,7 +109,7 @@ extension AccountedPods {
         let defaults = StartDefaults(runtime: runtime, name: runtimeVersion, asksRegistry: asksRegistry)
         defaults.fillIn(&environment, insteadOf: SettingsReader.builtIn)
         // Measured times replace defaults, but not the values that the user has stated.
-        ObservedPodTimings(manifests, deployment.roster, deployment.containers)
+        ObservedPodTimings(manifests, deployment.roster, deployment.containers).without(deployment.startPause)
             .fillIn(&environment, asksRegistry: asksRegistry) { source in
                 source == SettingsReader.builtIn || source == defaults.source
             }

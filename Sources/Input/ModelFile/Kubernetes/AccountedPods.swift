@@ -23,6 +23,8 @@ struct AccountedPods: ClusterStage {
     /// The job that moves masters back after a failover, if the manifests have one that works.
     private(set) var failbackJob: FailbackJob?
     private(set) var notes: Notes
+    /// The effects of the start scripts, for each StatefulSet.
+    private let restarts: [RestartTrial]
 
     init(_ placed: PlacedPods) {
         cluster = placed.cluster
@@ -30,6 +32,7 @@ struct AccountedPods: ClusterStage {
         structure = placed.structure
         deployment = placed.deployment
         notes = placed.notes
+        restarts = placed.pods.map(RestartTrial.init)
         // The later readers use the login and the operator, so these come first.
         readReleaseAndContainers()
         // Every set needs the hook. If the first set that fails has an ineffective one, that adds a warning.
@@ -89,8 +92,11 @@ struct AccountedPods: ClusterStage {
         deployment.release = release
         // If the input states no version, the deployment keeps the kubelet timing that it has.
         if let release { deployment.rhythm = KubeletTiming(of: release) }
-        deployment.refreshesPeers = pods.contains(where: \.refreshesPeers)
+        deployment.refreshesPeers = pods.contains(where: \.refreshesPeers) || restarts[0].refreshesPeers
         deployment.peerLookup = pods.lazy.compactMap { [deployment] in $0.peerLookup(among: deployment.roster) }.first
+        deployment.peerLookup = deployment.peerLookup ?? restarts[0].peerLookup
+        deployment.startPause.ofInitContainers = restarts.map(\.pause.ofInitContainers).max() ?? 0
+        deployment.startPause.ofContainer = restarts.map(\.pause.ofContainer).max() ?? 0
         let logins = pods.map { (pods: $0, reader: LoginReader($0)) }
         // The first StatefulSet that needs more than the default login decides for all.
         let chosen = logins.first { $0.reader.login != ServerLogin() } ?? logins[0]
@@ -126,7 +132,8 @@ struct AccountedPods: ClusterStage {
         for (index, set) in pods.enumerated() {
             notes += set.linkNotes(among: pods, announcing: deployment.announced[index], isReplicated: isReplicated)
             notes += set.restartNotes
-            notes += PodAccount(set, keepsNodesConf: deployment.files[index].identity >= .worker).notes
+            let keepsNodesConf: Bool = deployment.files[index].identity >= .worker
+            notes += PodAccount(set, keepsNodesConf: keepsNodesConf, restart: restarts[index]).notes
         }
         let objects = ListedObject.all(in: directory.manifests.flatMap { $0.elements ?? [$0] })
         var policies = NetworkPolicies(objects, deployment)

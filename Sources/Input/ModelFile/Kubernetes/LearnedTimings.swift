@@ -81,9 +81,12 @@ package struct LearnedTimings {
             // The recorded server had less data than the model, or loaded faster. Its pod still needed time to start.
             total = max(total / 10, min(total, Self.usualDuration(of: restart, in: deployment)))
         }
+        // The simulator adds the pauses of the scripts.
+        let initPause = Double(restart.isReplacement ? deployment.startPause.ofInitContainers : 0)
+        total = max(total / 10, total - initPause - Double(deployment.startPause.ofContainer))
         if restart.isReplacement, !deployment.awaitedPods.isEmpty {
             guard let running = restart.runningAt else { return nil }
-            total = min(total, restart.nanoseconds(until: running))
+            total = min(total, max(total / 10, restart.nanoseconds(until: running) - initPause))
         }
         guard total > 0, Double(absence.upperBound - absence.lowerBound) * 1000 <= max(restart.nanosecondsAway, 2e9)
         else { return nil }

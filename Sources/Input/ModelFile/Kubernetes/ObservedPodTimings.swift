@@ -66,6 +66,14 @@ struct ObservedPodTimings {
         starts = laterStarts + firstStartByWorker.values.map(\.took).filter { $0 <= slowestLaterStart + 1 }.sorted()
     }
 
+    /// Leaves out the sleep of the init containers, which the simulator adds. A pod's first start may have skipped it.
+    func without(_ pause: StartPause) -> ObservedPodTimings {
+        let seconds = Int(pause.ofInitContainers / 1_000_000_000)
+        var timings = self
+        timings.starts = starts.map { $0 >= seconds ? $0 - seconds : $0 }
+        return timings
+    }
+
     private static func bindingTime(_ status: YAMLNode) -> Int? {
         let condition = status["conditions"]?.elements?.first {
             $0["type"]?.text == "PodScheduled" && $0["status"]?.text == "True"

@@ -27,7 +27,7 @@ package struct PodAccount {
         "cluster|meet", "cluster|addslots", "cluster|addslotsrange", "cluster|set-config-epoch", "cluster|replicate",
     ]
 
-    package init(_ pods: PodConfigurationReader, keepsNodesConf: Bool) {
+    package init(_ pods: PodConfigurationReader, keepsNodesConf: Bool, restart: RestartTrial) {
         self.pods = pods
         guard pods.set.replicas > 0 else { return }
         notes = DirectiveAccount(conf: pods.conf, object: object, isComplete: pods.showsAllSettings).notes
@@ -50,10 +50,8 @@ package struct PodAccount {
                 "script/start",
                 "the image creates a new, empty cluster if all pods lose nodes.conf, which is not modelled",
                 of: object, at: pods.commandLocation, affecting: .restarts)
-        } else if let action = NodesConfEdits(pods).unknownRepair {
-            notes.doubt(
-                "script/start", "the start script \(action), which is not modelled", of: object,
-                at: pods.commandLocation, affecting: .restarts)
+        } else if let clause = NodesConfEdits(pods).doubt(after: restart) {
+            notes.doubt("script/start", clause, of: object, at: pods.commandLocation, affecting: .restarts)
         }
     }
 

@@ -11,6 +11,7 @@ import SavedText
 struct NodesConfEdits {
     private let pods: PodConfigurationReader
     private let paths: ServerPaths
+    private let scripts: [(container: Container, commands: [ShellRun.Command])]
 
     /// Programs that change a file's owner, mode or time, but not its text.
     private static let metadataPrograms: Set<String> = ["chown", "chmod", "chgrp", "touch", "mkdir"]
@@ -20,17 +21,26 @@ struct NodesConfEdits {
     init(_ pods: PodConfigurationReader) {
         self.pods = pods
         paths = ServerPaths(of: pods.container, pods.set, pods.conf.conf)
+        scripts = (pods.set.template.spec.initContainers + [pods.container]).filter { !$0.words.isEmpty }.map {
+            ($0, pods.trace($0.command + $0.arguments, in: $0).commands)
+        }
     }
 
-    /// The first such step, worded as a predicate; nil if there is none.
-    var unknownRepair: String? {
-        for container in pods.set.template.spec.initContainers + [pods.container] where !container.words.isEmpty {
-            let commands: [ShellRun.Command] = pods.trace(container.command + container.arguments, in: container)
-                .commands
-            if rewritesPeers(commands, in: container) { return "edits nodes.conf" }
-            // The scripts of Bitnami's images are simulated.
-            guard pods.bitnami == nil || container != pods.container else { continue }
-            if let action = commands.lazy.compactMap({ unseenAction(of: $0, in: container) }).first { return action }
+    var rewritesPeers: Bool { scripts.contains { rewritesPeers($0.commands, in: $0.container) } }
+
+    var sleeps: Bool { scripts.contains { $0.commands.contains { $0.name == "sleep" && $0.loops == 0 } } }
+
+    /// The first step whose effect the simulator does not know, as a clause; nil if there is none.
+    func doubt(after trial: RestartTrial) -> String? {
+        if rewritesPeers, !trial.isReliable {
+            return trial.refreshesPeers
+                ? "the start script refreshes nodes.conf from DNS, which may not have the new addresses yet"
+                : "the start script edits nodes.conf, which is not modelled"
+        }
+        // The scripts of Bitnami's images are simulated.
+        for (container, commands) in scripts where pods.bitnami == nil || container != pods.container {
+            guard let action = commands.lazy.compactMap({ unseenAction(of: $0, in: container) }).first else { continue }
+            return "the start script \(action), which is not modelled"
         }
         return nil
     }

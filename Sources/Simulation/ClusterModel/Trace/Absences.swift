@@ -164,6 +164,7 @@ extension PodWorld {
 
     /// The pod is starting, or its readiness probe has not had the time to pass.
     fileprivate func isGettingReady(_ p: Int, at time: Int64) -> Bool {
+        if mayRun(p), pods[p].lookup.dueAt != .max, !pods[p].lookup.isWaiting { return true }
         guard pods[p].phase == .running, let probe = spec(of: p).revision.container.readinessProbe else {
             return pods[p].phase == .starting
         }
