@@ -73,6 +73,11 @@ struct RestartTrialTests {
         #expect(model.kubernetes?.refreshesPeers == false && model.evidence.unread.map(\.id) == ["script/start"])
     }
 
+    @Test(arguments: [("ledger-0.ledger", ["script/start"]), ("$HOSTNAME.ledger", [])])
+    func waitingForAnotherPodIsUndecided(name: String, unread: [String]) throws {
+        #expect(try read(initScript: "until nslookup \(name); do sleep 2; done").evidence.unread.map(\.id) == unread)
+    }
+
     @Test func sleepingDelaysTheServer() throws {
         let start: String = "sleep 5s; (sleep 60; echo) & until nc -z a 1; do sleep 9; done"
         let pause: StartPause? = try read(initScript: "sleep 0.5m", start: start).kubernetes?.startPause

@@ -15,6 +15,7 @@ struct NodesConfEdits {
 
     /// Programs that change a file's owner, mode or time, but not its text.
     private static let metadataPrograms: Set<String> = ["chown", "chmod", "chgrp", "touch", "mkdir"]
+    private static let networkPrograms: Set<String> = ["getent", "nslookup", "dig", "host", "nc", "ping"]
     private static let interpreters: [String] = ["python", "perl", "node", "lua", "php", "sh", "bash", "ash", "dash"]
     private static let scriptSuffixes: [String] = [".sh", ".py", ".rb", ".js", ".pl"]
 
@@ -37,12 +38,25 @@ struct NodesConfEdits {
                 ? "the start script refreshes nodes.conf from DNS, which may not have the new addresses yet"
                 : "the start script edits nodes.conf, which is not modelled"
         }
+        if trial.peerLookup == nil, scripts.contains(where: { waitsForPeer($0.commands) }) {
+            return "the start script may wait for another pod before it starts the server, which is not modelled"
+        }
         // The scripts of Bitnami's images are simulated.
         for (container, commands) in scripts where pods.bitnami == nil || container != pods.container {
             guard let action = commands.lazy.compactMap({ unseenAction(of: $0, in: container) }).first else { continue }
             return "the start script \(action), which is not modelled"
         }
         return nil
+    }
+
+    /// Whether a loop of unknown length asks for one of the pods by name.
+    private func waitsForPeer(_ commands: [ShellRun.Command]) -> Bool {
+        let prefix: String = pods.set.name + "-"
+        return commands.prefix { !$0.words.contains(where: ServerStart.isServer) }.contains { command in
+            let isQuery: Bool = command.clientCall != nil || Self.networkPrograms.contains(command.name)
+            return isQuery && command.loops > 0 && !command.isInBackground
+                && command.words.contains { $0.hasPrefix(prefix) && $0.dropFirst(prefix.count).first?.isNumber == true }
+        }
     }
 
     private var fileName: Substring { paths.identity.split(separator: "/").last ?? "" }
