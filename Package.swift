@@ -482,7 +482,9 @@ let package = Package(
             "ReplayAnswers",
             [
                 "Assessment", "ClusterAnswers", "ClusterModel", "DiscreteEvent", "FixChoice", "InputFields",
-                "LogIncidents", "LogLines", "LogReplay", "ModelFile", "Recording", "RedisCluster", "Replay", "Requests",
+                "Kubernetes",
+                "LogIncidents", "LogLines", "LogReplay", "ModelFile", "ModelSources", "Recording", "RedisCluster",
+                "Replay", "Requests",
                 "Results",
                 "SavedText", "Scenarios", "SceneCapture", "Statistics", "Studies", "Survival", "SystemModel",
                 "WhatIfAnswers", "Wording",

@@ -48,7 +48,7 @@ package enum FailoverRemedy: Sendable {
         let baselines: [Baseline] = troubled.filter { !$0.successors.contains(nil) }
         guard !baselines.isEmpty else { return .noReplica }
         let trial = Trial(
-            model: model, scenario: scenario, baselines: baselines, at: min(InterventionSearch.delay, duration / 4))
+            model: model, scenario: scenario, baselines: baselines, at: min(RepairSearch.delay, duration / 4))
         for mode in [FailoverMode.plain, .force] {
             if let intervention = try trial.intervention(mode, effort) { return .command(intervention) }
         }
@@ -88,7 +88,7 @@ package enum FailoverRemedy: Sendable {
             let instructions = instructions(for: command)
             return Intervention(
                 title: "Run \(command) on \(instructions.replicas)", commands: instructions.commands,
-                risk: risk(of: mode), at: at, recovered: share, outage: outage, setting: nil, remedies: [])
+                risk: risk(of: mode), at: at, recovered: share, outage: outage, setting: nil)
         }
 
         /// Every master is replaced, and little downtime is added to that before the command.

@@ -39,7 +39,7 @@ extension ServerShell {
             "--cluster add-node \(address(of: server)) \(address(of: master)) --cluster-slave "
             + "--cluster-master-id \(id(of: master))"
         step.shown =
-            cli.isRedis4 ? [meet(server, with: master)] + step.shown : [clusterManager(from: master, arguments)]
+            cli.isRedis4 ? meet([server], with: master) + step.shown : [clusterManager(from: master, arguments)]
         return [awaitStart(server), step]
     }
 
@@ -86,32 +86,17 @@ extension ServerShell {
             shown: hints.flatMap { Step.hint($0).shown }, planned: [.finishMigrations(server: name(of: server))])
     }
 
-    private func meet(_ server: Int, with other: Int) -> String {
-        let clusterPort = model.kubernetes?.login.clusterPort.map { " \($0)" } ?? ""
-        return redis(server, "CLUSTER MEET \(host(of: other)) \(busPort(of: other))\(clusterPort)")
-    }
-
     /// Reconnects pods that all have new addresses. CLUSTER MEET often leaves a replica that still tries its master's
     /// old address: CLUSTER NODES looks healthy, but that replica can't take over. CLUSTER REPLICATE resets the
     /// address.
     package var reconnection: [Step] {
         let servers = Array(0..<model.shape.nodes)
-        let meetings = [Step(shown: servers.dropFirst().map { meet($0, with: 0) }, planned: [.reconnect])]
+        let meetings = [Step(shown: meet(Array(servers.dropFirst()), with: 0), planned: [.reconnect])]
         guard model.shape.isReplicated else { return meetings }
-        let masterID = cli.call("CLUSTER NODES") + " | grep myself | cut -d \" \" -f 4"
-        let repair =
-            "if \(cli.call("INFO replication")) | grep -q master_link_status:down; then "
-            + "\(cli.call("CLUSTER REPLICATE $(\(masterID))")); fi"
-        let script = "sh -c \(Phrase.shellQuoted(cli.afterLogin(repair)))"
-        let haveSameContainerName = Set(servers.map(containerName)).count == 1
-        let loop =
-            "for pod in \(quoted(servers.map(target))); do "
-            + kubectl("exec", "\"$pod\" -c \(Phrase.shellQuoted(containerName(0))) -- \(script); done")
-        let shown = haveSameContainerName ? [loop] : servers.map { exec($0, script) }
         return meetings + [
             Step(shown: ["sleep 10"]),
             .hint("repair the replicas that still follow their master's old address"),
-            Step(shown: shown),
+            Step(shown: followAgain(servers)),
         ]
     }
 

@@ -47,7 +47,7 @@ package struct ServerShell: Sendable {
     }
 
     /// ` -c NAME` for kubectl exec; empty if the server is in the pod's first container, which is kubectl's default.
-    private func containerOption(of server: Int) -> String {
+    func containerOption(of server: Int) -> String {
         guard let deployment else { return "" }
         let name = deployment.container(of: server).name
         let firstContainer = deployment.roster.set(of: server).template.spec.containers.first

@@ -16,6 +16,8 @@ package struct ReadingContext: Sendable {
 
     /// The pods and CLUSTER NODES are left out, because an operator or a Job changes the shards.
     package var ignoresServers: Bool
+    /// CLUSTER NODES may be from the middle of an outage, with slots of a master that no pod runs.
+    package var allowsLostMasters: Bool = false
 
     package init(
         written: [String] = [], removed: [ObjectKey] = [], retired: [ObjectKey] = [], workers: [KubernetesNode] = [],

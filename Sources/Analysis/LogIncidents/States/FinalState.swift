@@ -29,7 +29,7 @@ package struct FinalState {
     var since: Int?
 
     /// Whether the replica has missed its master for too short a time to rule out a failover.
-    var mayFailOver: Bool = false
+    package internal(set) var mayFailOver: Bool = false
 }
 
 /// Finds the final state of each server that has a log, or that the input shows to be gone.

@@ -57,20 +57,6 @@ package enum CauseID: Hashable, Sendable {
         default: "\(self)"
         }
     }
-
-    /// The way to repair the damage by hand, in sentences; nil if there is no general one.
-    package var repair: String? {
-        switch self {
-        case .absence(.newNodeID):
-            "Run CLUSTER FORGET with the old ID on every other server. Then run CLUSTER MEET, and CLUSTER REPLICATE "
-                + "with the ID of the shard's master, on the new one."
-        case .absence(.oldMasterAddress): "Run CLUSTER REPLICATE with its master's ID on that replica."
-        case .absence(.diskFull), .obstacle(.diskFull):
-            "Free some space, or enlarge the volume. Until then, writes get MISCONF."
-        case .newAddresses: "Run CLUSTER MEET with the new addresses."
-        default: nil
-        }
-    }
 }
 
 extension Harm {

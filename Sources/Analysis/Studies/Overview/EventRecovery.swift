@@ -1,4 +1,4 @@
-import Assessment
+package import Assessment
 import ClusterModel
 import Statistics
 import Survival
@@ -11,40 +11,50 @@ import Wording
 /// subject can destroy the cluster if a different one has failed. So an intervention for several subjects has a generic
 /// title, and a shell script with one branch per subject.
 struct EventRecovery {
-    private typealias Remedies = [Intervention.Remedy]
-
     let assessment: Assessment
 
-    /// An intervention that ends the fault more often than waiting does; nil if none is found.
-    ///
-    /// - Parameter recoveryRate: the fraction of runs that recover without intervention.
-    func intervention(after fault: Fault, recoveryRate: Double) throws(Interrupted) -> Intervention? {
-        try search(fault).find(
-            insteadOf: recoveryRate, most: SampleSize(assessment.model).comparisons, assessment.effort)
+    /// The repair of the runs that don't recover or finish by themselves; nil if there are none.
+    func repair(of result: FaultResult) throws(Interrupted) -> RepairPlan? {
+        let failed: [FaultRun] = result.runs.filter { !$0.outcome.recovered || $0.hangs }
+        let worst: [FaultRun] =
+            failed.contains(where: \.outcome.unservedAtHorizon) ? failed.filter(\.outcome.unservedAtHorizon) : failed
+        guard let fault = worst.first?.fault else { return nil }
+        // The runs of equivalent workers take turns, and each worker has other commands.
+        let runs: [Int] = worst.filter { $0.fault == fault }.map(\.outcome.runNumber)
+        return try repair(after: fault, runs: runs)
     }
 
-    /// One intervention for all of the event's subjects; nil if none is found for the worst subject.
-    func intervention(for event: OverviewEvent) throws(Interrupted) -> Intervention? {
-        guard let worst = try intervention(after: event.result) else { return nil }
+    func repair(after fault: Fault, runs: [Int]) throws(Interrupted) -> RepairPlan? {
+        let faults = StandardFaults(assessment.model)
+        let damage = Damage(faults.scenario(of: fault, horizon: faults.model.standardHorizon), to: faults.model)
+        return try RepairSearch(damage, assessment.effort).plan(runs: runs)
+    }
+
+    /// One intervention for all of the event's subjects; nil if the repair of the worst one is none.
+    func intervention(for event: OverviewEvent, repair: RepairPlan) throws(Interrupted) -> Intervention? {
+        guard let worst = Intervention(repair, in: assessment.model) else { return nil }
         guard event.subjects.count > 1 else { return worst }
-        var distinctRemedies: [Remedies] = [worst.remedies]
-        var bySubject: [Intervention.ForSubject] = instructions(worst.remedies, for: event.result)
-        // For the other workers or zones, first try the remedies of the worst one.
-        for result in event.otherResults {
-            var effective: Intervention? = try search(result.runs[0].fault).confirm(worst.remedies, assessment.effort)
-            if effective == nil { effective = try intervention(after: result) }
-            if let effective, !distinctRemedies.contains(effective.remedies) {
-                distinctRemedies.append(effective.remedies)
+        let subjects: [(fault: Fault, run: Int)] = ([event.result] + event.otherResults).flatMap { result in
+            result.faults.map { fault in
+                let own: FaultRun? = result.runs.first { $0.fault == fault && $0.outcome.unservedAtHorizon }
+                return (fault, own?.outcome.runNumber ?? 0)
             }
-            bySubject += instructions(effective?.remedies ?? [], for: result)
+        }.sorted { $0.fault.domainName < $1.fault.domainName }
+        let plans: [RepairPlan?] = try assessment.effort.concurrently(subjects) { [self] subject in
+            try self.repair(after: subject.fault, runs: [subject.run])
         }
-        bySubject.sort { $0.subject < $1.subject }
+        let remedies: [Intervention?] = plans.map { $0.flatMap { Intervention($0, in: assessment.model) } }
+        let bySubject: [Intervention.ForSubject] = zip(subjects, remedies).map { subject, remedy in
+            Intervention.ForSubject(
+                subject: subject.fault.domainName,
+                title: remedy?.title ?? "No command was found to help, so bring it back",
+                commands: remedy?.commands ?? [])
+        }
+        let working: [RepairPlan] = [repair] + zip(plans, remedies).compactMap { $1 == nil ? nil : $0 }
         let place = Place(event.result.faults[0], in: assessment.state)
         return Intervention(
-            title: title(of: distinctRemedies, place), commands: script(bySubject, place),
-            risk: risk(of: distinctRemedies, place),
-            at: worst.at,
-            recovered: worst.recovered, outage: worst.outage, setting: worst.setting, remedies: worst.remedies,
+            title: title(of: working, place), commands: script(bySubject, place), risk: risk(of: working, place),
+            at: worst.at, recovered: worst.recovered, outage: worst.outage, setting: worst.setting,
             bySubject: bySubject)
     }
 
@@ -54,7 +64,7 @@ struct EventRecovery {
         let model: SystemModel =
             fault.kinds.contains(where: \.needsWrites) ? assessment.model.underLoad : assessment.model
         // Kubernetes evicts a lost worker's pods after about six minutes, and their emptyDirs go with them.
-        let absence: Int64 = (fault.kind.dependsOnPlacement ? 7 : 1) * InterventionSearch.delay
+        let absence: Int64 = (fault.kind.dependsOnPlacement ? 7 : 1) * RepairSearch.delay
         var scenario: Scenario = StandardFaults(model).scenario(of: fault, horizon: absence + model.standardHorizon)
         for index in scenario.timeline.indices {
             let action: Action = scenario.timeline[index].action
@@ -66,20 +76,6 @@ struct EventRecovery {
         }
         let endless: Int = outcomes.count { !$0.anySlotOutage.isFinite }
         return Double(endless) > 0.5 * result.endless * Double(outcomes.count)
-    }
-
-    private func intervention(after result: FaultResult) throws(Interrupted) -> Intervention? {
-        try intervention(after: result.runs[0].fault, recoveryRate: result.aftermath.recovered.value)
-    }
-
-    private func search(_ fault: Fault) -> InterventionSearch {
-        let faults = StandardFaults(assessment.model)
-        return InterventionSearch(faults.model, faults.scenario(of: fault, horizon: 2 * faults.horizon))
-    }
-
-    /// The commands that carry out `remedies`, for each worker or zone that `result` covers.
-    private func instructions(_ remedies: Remedies, for result: FaultResult) -> [Intervention.ForSubject] {
-        result.faults.map { search($0).instructions(remedies, for: $0.domainName) }
     }
 
     // MARK: Title, risk and script
@@ -100,26 +96,34 @@ struct EventRecovery {
         }
     }
 
-    private func title(of alternatives: [Remedies], _ place: Place) -> String {
-        func clause(_ remedy: Intervention.Remedy) -> String {
-            switch remedy {
+    private func title(of plans: [RepairPlan], _ place: Place) -> String {
+        func clause(_ kind: RepairPlan.Step.Kind) -> String {
+            switch kind {
             case .uncordon: "uncordon the drained \(place.noun)"
             case .forceDelete: "force-delete the pods \(place.preposition) the dead \(place.noun)"
-            case .takeover: "run CLUSTER FAILOVER TAKEOVER on a replica of each lost master"
+            case .takeover: "promote a replica of each lost master"
             case .meet: "run CLUSTER MEET with the new addresses"
+            case .join: "add the new servers as replicas"
+            case .addSlots: "reassign the lost slots"
+            case .reopenSlot: "reopen the migrating slot"
+            case .allowWrites: "lower min-replicas-to-write"
+            default: "repair the remaining servers"
             }
         }
-        let clauses: [String] = alternatives.map { $0.map(clause).joined(separator: " and ") }
+        func distinct(_ texts: [String]) -> [String] {
+            texts.reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
+        }
+        let clauses: [String] = distinct(plans.map { Phrase.list(distinct($0.mainSteps.map { clause($0.kind) })) })
         let condition: String = clauses.count > 1 ? ", depending on the \(place.noun)" : ""
         return clauses.joined(separator: ", or ").capitalizedFirst + condition
     }
 
-    private func risk(of alternatives: [Remedies], _ place: Place) -> String? {
-        let remedies: Remedies = alternatives.flatMap(\.self)
-        var risks: [String] = []
-        if remedies.contains(.forceDelete) { risks.append(Intervention.riskOfForceDeletion("the \(place.noun) is")) }
-        if remedies.contains(.takeover) { risks.append(Intervention.riskOfTakeover) }
-        return risks.isEmpty ? nil : risks.joined(separator: " ")
+    private func risk(of plans: [RepairPlan], _ place: Place) -> String? {
+        let losses: [RepairPlan.Loss] = plans.flatMap(\.steps).map(\.loss)
+        guard plans.flatMap(\.steps).contains(where: { $0.risk != nil }) else { return nil }
+        let loss: String =
+            losses.contains(.keys) ? " Keys can be lost." : losses.contains(.writes) ? " Writes can be lost." : ""
+        return "Make sure that the \(place.noun) is really down, or two servers may own the same slots or files.\(loss)"
     }
 
     /// A script with the commands for all subjects. It runs none of them until the user names one.
@@ -133,5 +137,22 @@ struct EventRecovery {
         }
         let hint: String = Phrase.shellQuoted("set AFFECTED to the \(place.noun), as this script names it")
         return ["case \"${AFFECTED:-}\" in"] + branches + ["*) echo \(hint) >&2; false ;;", "esac"]
+    }
+}
+
+extension FaultResult {
+    /// Nil if the cluster recovers by itself.
+    package func repair(in assessment: Assessment) throws(Interrupted) -> RepairPlan? {
+        try EventRecovery(assessment: assessment).repair(of: self)
+    }
+}
+
+extension OverviewEvent {
+    /// The repair of the event's worst fault; nil if the cluster recovers by itself.
+    package func repair(in assessment: Assessment) throws(Interrupted) -> RepairPlan? {
+        var plan: RepairPlan? = repair
+        if plan == nil { plan = try result.repair(in: assessment) }
+        if subjects.count > 1 { plan?.isExample = true }
+        return plan
     }
 }

@@ -40,6 +40,8 @@ package struct OverviewEvent: Sendable {
     var missesGate: Bool = false
     /// The worker or zone whose loss becomes fatal after the event.
     package let drift: Drift?
+    /// The steps that repair the cluster, if writes don't resume by themselves.
+    var repair: RepairPlan?
     /// The operator's action that ends the downtime, if it does not end by itself.
     package internal(set) var rescue: Intervention?
     /// Writes don't resume even if the failed component returns. It is set together with `rescue`.

@@ -102,14 +102,18 @@ package struct OverviewStudy: Sendable {
     /// - Parameter kinds: the events whose action will be shown. A lasting fault is always examined, because an action
     ///   decides whether writes stop "until you act" or "until it's back".
     package mutating func findInterventions(for kinds: [FaultKind] = FaultKind.allCases) throws(Interrupted) {
-        let rescues = try assessment.effort.concurrently(events) { [self] event -> Intervention? in
+        let rescues = try assessment.effort.concurrently(events) { [self] event -> (RepairPlan, Intervention?)? in
             let result = event.result
             guard kinds.contains(event.kind) || event.isLasting else { return nil }
             let drainsEveryWorker = event.kind.evictsPods && event.kind.visitsEveryPod
             guard result.isDown, !result.hangs, result.resyncFailure == nil, !drainsEveryWorker else { return nil }
-            return try EventRecovery(assessment: assessment).intervention(for: event)
+            let recovery = EventRecovery(assessment: assessment)
+            return try recovery.repair(of: result).map { ($0, try recovery.intervention(for: event, repair: $0)) }
         }
-        for index in events.indices { events[index].rescue = rescues[index] }
+        for index in events.indices {
+            events[index].repair = rescues[index]?.0
+            events[index].rescue = rescues[index]?.1
+        }
         let outlasts: [Bool] = try assessment.effort.concurrently(events) { [self] event -> Bool in
             guard event.endsWithFault, event.result.endless > 0 else { return event.outlastsFault }
             return try EventRecovery(assessment: assessment).outlastsFault(event.result)
@@ -122,8 +126,10 @@ package struct OverviewStudy: Sendable {
         for (index, fix) in zip(events.indices, fixes) { events[index].fix = fix }
     }
 
-    /// The operator's action that ends a fault more often than waiting does.
-    package func intervention(after fault: Fault, recoveryRate: Double) throws(Interrupted) -> Intervention? {
-        try EventRecovery(assessment: assessment).intervention(after: fault, recoveryRate: recoveryRate)
+    /// The operator's action that ends the downtime of a fault.
+    package func intervention(after fault: Fault) throws(Interrupted) -> Intervention? {
+        let runs = Array(0..<SampleSize(assessment.model).pilotRuns)
+        let plan: RepairPlan? = try EventRecovery(assessment: assessment).repair(after: fault, runs: runs)
+        return plan.flatMap { Intervention($0, in: assessment.model) }
     }
 }

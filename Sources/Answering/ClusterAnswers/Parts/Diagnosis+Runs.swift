@@ -37,10 +37,10 @@ extension Diagnosis {
         remains = found.remains?.text
         estimate = found.downtime?.estimate
         ifFull = found.ifFull.map { "with as much data as fits, \($0.text)" }
-        if found.cause.id == .absence(.diskFull) { repair = found.cause.id.repair }
+        if found.cause.id == .absence(.diskFull) {
+            repair = "Free some space, or enlarge the volume. Until then, writes get MISCONF."
+        }
         guard kind == .failure else { return }
         downtime = found.usualDowntime
-        // A new server can only follow a master that works.
-        if found.example.downtime.isFinite || found.cause.id != .absence(.newNodeID) { repair = found.cause.id.repair }
     }
 }

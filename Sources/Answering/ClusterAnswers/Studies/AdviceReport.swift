@@ -45,7 +45,7 @@ struct AdviceReport {
             try study.simulate(FaultKind.allCases)
             try study.findInterventions()
             if let worst = study.losses.fatal.first {
-                rescue = try study.intervention(after: worst.fault, recoveryRate: worst.survived.value)
+                rescue = try study.intervention(after: worst.fault)
                     .map { .init(machine: worst.name, intervention: OperatorAction($0)) }
             }
             let verb = state.kubernetes == nil ? "kill" : "delete"

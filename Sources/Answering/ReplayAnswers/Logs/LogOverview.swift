@@ -1,8 +1,6 @@
-import ClusterModel
 import LogIncidents
 import LogLines
 import Results
-import Studies
 import Wording
 
 /// Describes the logs as a whole: the servers' final states with their repairs, and the limits of the input.
@@ -44,51 +42,28 @@ struct LogOverview {
 
     // MARK: Repairs
 
+    /// Advice on the causes that the simulator does not have. `RepairSearch` finds the steps for everything else.
     private func repair(_ state: FinalState) -> String? {
-        let worst: FinalState.Condition = finder.finalStates[0].condition
-        let meet: String = CauseID.newAddresses.repair ?? ""
         switch state.condition {
         case .cannotStart: return Self.repair(ofStart: state.evidence?.kind)
         case .notJoined where finder.finalStates.allSatisfy({ $0.condition == .notJoined }), .neverFormed:
             return "For a new cluster, run redis-cli --cluster create. If that waits, open the bus port (the port plus "
                 + "10000) between the servers. If they had a cluster, restore their volumes."
         case .standalone: return "Restart it with its redis.conf, which needs cluster-enabled yes."
-        case .oldAddresses: return "\(meet) If the addresses are the same, check the bus port."
-        case .lostID, .notJoined: return CauseID.absence(.newNodeID).repair
         case .failedSaves where state.evidence?.message.value != nil:
             return "A signal ended the save. For signal 9, look for an OOM kill, and raise the memory limit."
         case .failedSaves: return "Read the error at or before that line: check dir, dbfilename, free space and memory."
         case .authFails: return "Set masterauth (and masteruser) on every server, to the master's password."
-        case .stopped, .unreachable: return repair(ofAbsent: state)
+        case .stopped, .unreachable:
+            guard state.server != nil, finder.incidents.last?.losses.first?.kind == .emptied else { return nil }
+            return "Back up the files of \(state.name) first: they may have the lost keys."
         case .resyncLoop:
             return "Raise client-output-buffer-limit replica and repl-timeout. rehearse capacity sizes them."
-        case .masterUnreachable where worst == .masterUnreachable:
-            return "Start the master if it is down. If it has moved, "
-                + (CauseID.absence(.oldMasterAddress).repair?.lowercasedFirst ?? "")
+        case .masterUnreachable where state.mayFailOver:
+            return "A failover may still come, so first wait, and check CLUSTER NODES."
         case .syncFails: return "Read the rest of that line, and the master's log of the same second."
-        case .clusterDown where worst == .clusterDown:
-            return "CLUSTER NODES shows which masters are missed. Start them, or check the bus port. "
-                + "If they have moved, \(meet.lowercasedFirst)"
-        case .tooFewReplicas: return "Bring a replica back, or lower min-replicas-to-write."
         default: return nil
         }
-    }
-
-    private func repair(ofAbsent state: FinalState) -> String? {
-        if state.event != nil {
-            return "Start the worker. Only if it is really off, remove its pods with kubectl delete pod --force."
-        }
-        // It is probably the old ID of a server that has its own repair.
-        if state.server == nil, finder.finalStates[0].condition.rank < FinalState.Condition.failedSaves.rank {
-            return nil
-        }
-        let advice: String =
-            state.condition == .stopped ? "Start the server." : "Start the server, or restore its network."
-        if finder.incidents.last?.losses.first?.kind == .emptied {
-            return "Back up the files of \(state.name) first: they may have the lost keys. \(advice)"
-        }
-        guard finder.incidents.last?.obstacle == .staleReplica else { return advice }
-        return "\(advice) Otherwise, CLUSTER FAILOVER FORCE promotes its replica, with old data."
     }
 
     private static func repair(ofStart error: LogMessage.Kind?) -> String {
@@ -98,7 +73,7 @@ struct LogOverview {
         case .newerSnapshot: "A newer version wrote its data. Run that version again."
         case .badNodesConf:
             "Once another server is the shard's master, move nodes.conf and the data away, and start it. "
-                + (CauseID.absence(.newNodeID).repair ?? "")
+                + "Then run replay again, for the commands that add it."
         case .lockedNodesConf: "Give each server its own volume or cluster-config-file, or stop the old process."
         case .noAccess:
             "That line ends with the reason. For a denied permission, set fsGroup. Otherwise, check the volume."
@@ -155,7 +130,7 @@ struct LogOverview {
         }
         let causes: Set<LoggedCause?> = Set(finder.incidents.map(\.cause))
         let stalls: [(LogMessage.Kind, LoggedCause?)] = [
-            (.writeError, .failedSaves), (.slowDisk, .slowDisk), (.slowScript, nil),
+            (.writeError, .failedSaves), (.slowDisk, .slowDisk), (.slowScript, .slowScript),
         ]
         for (kind, cause) in stalls where !causes.contains(cause) {
             guard let last = logs.entries[...].last(kind) else { continue }

@@ -1,3 +1,4 @@
+import Assessment
 import ClusterAnswers
 import InputFields
 import LogIncidents
@@ -10,6 +11,7 @@ import Requests
 import Results
 import SavedText
 import Scenarios
+import Studies
 import SystemModel
 import Wording
 
@@ -55,6 +57,10 @@ struct LogReport {
         var summary = LogOverview(request: request, cluster: cluster, finder: finder, citations: citations)
             .summary(expectedServers: loaded?.model.shape.nodes ?? 3)
         summary.worst = worst.first
+        if let end = EndState(logs, finder.finalStates, loaded, model: cluster.model) {
+            summary.finalStates = summary.finalStates.map(end.completing)
+            summary.repair = end.damage.flatMap(repair).map(RepairAdvice.init)
+        }
         if let index = worst.first, let loaded, let input = request.cluster, cluster.nodeTimeout != nil {
             summary.advise(
                 on: incidents[index], loaded, StudyOptions(input, seed: Int(options.seed), threads: options.jobs))
@@ -75,6 +81,12 @@ struct LogReport {
         }
         result.logs = summary
         return result
+    }
+
+    /// Nil if the simulated cluster recovers by itself.
+    private func repair(of damage: Damage) -> RepairPlan? {
+        let effort = Effort(runCount: 1, seed: options.seed, threads: options.jobs, shouldStop: options.shouldStop)
+        return try? RepairSearch(damage, effort).plan(runs: Array(0..<SampleSize(damage.model).pilotRuns))
     }
 
     private func verdict(of replays: [IncidentReplay], _ incidents: [Incident]) -> (ReplayVerdict, String) {

@@ -2,6 +2,7 @@ package import InputFields
 package import LogIncidents
 package import LogLines
 import ModelFile
+import ModelSources
 import RedisCluster
 package import Replay
 package import Requests
@@ -48,8 +49,18 @@ package struct LogRequest {
         return true
     }
 
+    /// Other commands refuse a cluster whose slots belong to no pod, but that is a state to repair.
+    private static func load(_ cluster: ClusterInput) throws -> LoadedModel {
+        do { return try cluster.load() } catch {
+            var input = cluster.forReader
+            input.context.allowsLostMasters = true
+            guard let loaded = try? ModelReader.read(input) else { throw error }
+            return loaded
+        }
+    }
+
     package func answer(_ options: ReplayOptions) throws -> ReplayResult {
-        let loaded: LoadedModel? = try cluster?.load()
+        let loaded: LoadedModel? = try cluster.map(Self.load)
         do { return try LogReport(self, loaded, options).result } catch {
             let problem = Diagnostic(
                 at: .file(files[error.file].path, line: error.line, column: 1),

@@ -1,4 +1,5 @@
 import InputFields
+import Kubernetes
 import LogIncidents
 import LogReplay
 import ModelFile
@@ -53,6 +54,13 @@ struct LoggedCluster {
         return (0..<model.shape.nodes).map { server in
             let endpoint: String? = state.endpoints?.dropFirst(server).first.map { "\($0.ip):\($0.port)" }
             let podAddress: String? = state.addresses?.dropFirst(server).first.map { "\($0):\(model.conf.port)" }
+            // If CLUSTER NODES does not fit the pods, those without a matching address got an arbitrary line.
+            if let pods = model.kubernetes?.objects.pods, model.evidence.roles.source == .assumed,
+                case let name = model.name(ofProcess: server),
+                !pods.contains(where: { $0.name == name && $0.podIP == state.endpoints?.dropFirst(server).first?.ip })
+            {
+                return KnownServer(name: name, id: nil, address: podAddress)
+            }
             return KnownServer(
                 name: model.kubernetes == nil ? nil : model.name(ofProcess: server),
                 id: state.nodeIDs?.dropFirst(server).first?.text, address: endpoint ?? podAddress)

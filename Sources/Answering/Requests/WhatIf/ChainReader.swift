@@ -58,8 +58,9 @@ package struct ChainReader {
         var combined = Scenario(name: chain.text, question: chain.text, parameters: [], timeline: [], horizon: 0)
         var startNanoseconds: Int64 = 0
         var usedPlaces: [String] = chain.compactMap { ($0["node"] ?? $0["zone"])?.value }
-        let hitsOneServer: [Bool] = try chain.map { event throws(QuestionError) in
-            try template(of: event).hitsOneServer && event["count"] == nil
+        let hitsOneServer: [Bool] = try chain.indices.map { index throws(QuestionError) in
+            try template(of: chain[index]).hitsOneServer && chain[index]["count"] == nil
+                && !targetsLostWorkers(index, in: chain)
         }
         let chosen = try ChainVictims(chain, hitsOneServer: hitsOneServer, of: question, in: loaded.model)
         assumptions += chosen.assumptions
@@ -86,6 +87,9 @@ package struct ChainReader {
                 }
                 let firstStep: Int = combined.timeline.count { $0.at <= startNanoseconds }
                 part.timeline = event.derived?.adapting(part.timeline, firstStep: firstStep) ?? part.timeline
+                if targetsLostWorkers(index, in: chain), let pods = combined.podsOfLostWorkers(at: startNanoseconds) {
+                    part.timeline[0].action = .deletePod(pods, graceSeconds: 0)
+                }
                 assumptions += part.networkAssumptions(in: loaded.model)
                 combined.timeline += part.timeline.map {
                     Scenario.Step(at: startNanoseconds + $0.at, action: $0.action)
@@ -139,7 +143,7 @@ package struct ChainReader {
     // MARK: Scenarios
 
     /// The scenario with its default parameters.
-    private func template(of event: AskedEvent) throws(QuestionError) -> Scenario {
+    func template(of event: AskedEvent) throws(QuestionError) -> Scenario {
         var name = event.derived?.scenario ?? event.name
         if state.kubernetes == nil { name.replace("-worker", with: "-host") }
         let needsReplicas: Bool = event.derived?.hitsReplicas == true || name == AskedEvent.replicationLag

@@ -67,3 +67,28 @@ package enum DerivedEvent: String, CaseIterable, Sendable {
         }
     }
 }
+
+extension ChainReader {
+    /// After the loss of a worker, `force-delete` means its pods, unless the user chooses others.
+    func targetsLostWorkers(_ index: Int, in chain: [AskedEvent]) -> Bool {
+        let event: AskedEvent = chain[index]
+        guard event.derived == .forceDelete, ["pod", "count", "shard"].allSatisfy({ event[$0] == nil }) else {
+            return false
+        }
+        return chain[..<index].contains { earlier in
+            (try? template(of: earlier))?.timeline.contains { $0.action.kind == .workerFault } == true
+        }
+    }
+}
+
+extension Scenario {
+    /// The pods of the workers that are dead or cut off at that time, in ns; nil if there are none.
+    func podsOfLostWorkers(at time: Int64) -> Target? {
+        let targets: [Target] = timeline.sorted { $0.at < $1.at }.enumerated().flatMap { index, step -> [Target] in
+            let isOver: Bool = step.action.duration.map { step.at + $0 <= time } ?? false
+            guard step.action.kind == .workerFault, step.at <= time, !isOver else { return [] }
+            return step.action.workers.isEmpty ? [.sameAs(step: index)] : step.action.workers.map(Target.node)
+        }
+        return targets.isEmpty ? nil : .union(targets)
+    }
+}

@@ -49,6 +49,7 @@ package struct ForecastReport {
     package var patch: PlannedPatch? { advice?.patch }
     /// The remedy, if the fault does not end by itself.
     @Indirect var intervention: Intervention?
+    @Indirect var repair: RepairPlan?
     /// Set if the scenario is a network that is half broken.
     var network: NetworkEffect?
     var networkNotes: [AnswerNote] = []

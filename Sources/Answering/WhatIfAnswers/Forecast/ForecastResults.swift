@@ -50,6 +50,7 @@ extension ForecastReport {
             interrupted: isInterrupted ? true : nil, provenance: envelope.provenance)
         result.verdict = verdict.map { VerdictValue($0.verdict) }
         result.diagnosis = verdict?.diagnosis
+        result.repair = repair.map(RepairAdvice.init)
         result.fix = advice?.fix
         result.next = advice?.next
         result.remarks = advice?.remarks

@@ -65,6 +65,10 @@ package struct RunRequest {
             examineRuns(&report, loaded, scenario, details)
             examineNetwork(&report, lags: details.replicationLags)
             report.verdict = try? RunVerdict(report, effort)
+            if let verdict = report.verdict, report.intervention == nil {
+                report.repair = try? verdict.result.repair(in: verdict.assessment)
+                report.intervention = report.repair.flatMap { Intervention($0, in: loaded.model) }
+            }
         }
         if details != nil || isPatchWanted {
             do {
@@ -82,7 +86,7 @@ package struct RunRequest {
     /// No picture is drawn for more servers than this.
     private static let maxDrawnServers = 60
 
-    /// Adds the final states, example runs, the best manual recovery, and a picture of the typical run.
+    /// Adds the final states, example runs, and a picture of the typical run.
     private func examineRuns(
         _ report: inout ForecastReport, _ loaded: LoadedModel, _ scenario: Scenario, _ details: RunEndDetails
     ) {
@@ -97,8 +101,6 @@ package struct RunRequest {
         report.exampleRuns = ExampleRun.all(of: table, model, scenario, seed: UInt64(seed), known: details.unserved)
             .map { report.example($0.name, run: $0.runNumber, unserved: $0.unserved) }
         report.maintenanceDuration = details.restart ?? MaintenanceDuration(model, scenario, most: table.count, effort)
-        report.intervention = InterventionSearch(model, scenario).best(
-            insteadOf: report.forecast.recovered.value, most: table.count / 4, effort)
         guard !effort.isInterrupted, let medianRun = report.exampleRuns.first?.replication else { return }
         let typicalRun = report.typicalRun(median: medianRun)
         lazy var simulation = ClusterSimulation(model: model, scenario: scenario, seed: UInt64(seed))
@@ -122,7 +124,7 @@ package struct RunRequest {
         else { return }
         let runs: [Int] = text.oftenLacksFailover ? (0..<table.count).filter { !table[$0].promoted } : []
         let remedy: FailoverRemedy? = try? FailoverRemedy.find(report.model, report.scenario, runs: runs, effort)
-        report.intervention = remedy?.intervention ?? report.intervention
+        report.intervention = remedy?.intervention
         report.network = text.result(in: report.model, remedy: remedy)
         report.networkNotes = [text.retransmissionNote, remedy?.obstacle.map { AnswerNote(.now, $0) }].compactMap(
             \.self)

@@ -41,6 +41,8 @@ struct AlternativeComparison {
         // Keep today's name: a generated name may include the number of StatefulSets, which the change can alter.
         cluster.name = sides.old.loaded.model.name
         cluster.figures = (cluster.figures ?? []).map(descriptions.described) + tradeOffFigures
+        let repairs: [RepairAdvice] = askedIDs.compactMap { results.events[$0]?.repair }
+        if !repairs.isEmpty { cluster.repairs = repairs }
         let headline = WhatIfHeadline(today: today, alternative: results)
         var remarks: [AnswerNote] = try remarks(on: cluster, problem: headline.problem)
         cluster.notes = remarks.map(\.text)

@@ -118,8 +118,9 @@ struct EventDescriptions {
             let advice = "If no failover comes, \(intervention.title.lowercasedFirst)."
             return [advice, intervention.risk].compactMap(\.self).joined(separator: " ")
         }
-        let repair: String? = remedy ?? event.remedy?.obstacle ?? line.diagnosis?.repair
-        let action: AnswerNote? = line.then?.note ?? repair.map { AnswerNote(.now, $0) }
-        return [action, line.status == .down ? nil : line.drift?.note].compactMap(\.self) + (event.network?.costs ?? [])
+        // Commands for several events or clusters would hide the comparison.
+        let repair: [AnswerNote] = event.repair.map { events.count == 1 && !hasChange ? $0.notes : [$0.summary] } ?? []
+        return [remedy ?? event.remedy?.obstacle ?? line.diagnosis?.repair].notes(.now) + repair
+            + [line.status == .down ? nil : line.drift?.note].compactMap(\.self) + (event.network?.costs ?? [])
     }
 }

@@ -29,6 +29,8 @@ package struct WhatIfSide {
         /// Set if the event is a network that is half broken.
         var network: NetworkFaultText?
         var remedy: FailoverRemedy?
+        /// Set if the user has named the event, and the cluster does not recover from it by itself.
+        var repair: RepairAdvice?
 
         var result: FaultResult { judged.result }
         var assessment: Assessment { judged.assessment }
@@ -151,6 +153,10 @@ package struct WhatIfSide {
         try survey.options.study(total: nil) { _ in
             for case (let chain, .success(let simulation)) in zip(question.chains, simulations) {
                 try simulateChain(simulation, id: chain.text, to: &results)
+                guard let event = results.events[chain.text], event.remedy == nil else { continue }
+                var repair: RepairAdvice? = try event.judged.line.repair(in: event.assessment).map(RepairAdvice.init)
+                repair?.event = chain.text
+                results.events[chain.text]?.repair = repair
             }
         }
         if question.chains.count == 1 { results.onlyEvent = results.events[question.chains[0].text] }

@@ -65,6 +65,7 @@ package struct LoadedModel: Sendable {
     /// The settings and users that the running servers have and their files lack.
     package internal(set) var runtimeChanges = RuntimeChanges()
     package let editable: EditableObjects
+    @Indirect package private(set) var listedState: ListedState
 
     init(
         _ arranged: ArrangedModel, directory: ModelDirectory, conf: RedisConfReader,
@@ -102,6 +103,7 @@ package struct LoadedModel: Sendable {
         self.writtenConfiguration = writtenConfiguration
         self.editable = editable ?? EditableObjects(directory)
         locations = FindingLocations(directory, conf)
+        listedState = ListedState(directory)
         let learned = LearnedTimings((try? NamedRecording.all(among: directory.files.values)) ?? [], for: model)
         understood =
             ModelInterpretation.lines(of: model, conf: conf)

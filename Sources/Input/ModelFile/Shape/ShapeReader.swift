@@ -156,7 +156,9 @@ struct ShapeReader {
         }
         // The addresses don't match. If there are as many servers as pods, assign them to the pods in any order.
         let arbitraryMatch = match(listing.asInventory).completedArbitrarily(sets) ?? matched.completedArbitrarily(sets)
-        if arbitraryMatch == nil, !hasStaleAddresses, let owner = matched.ownerWithoutPod {
+        if arbitraryMatch == nil, !hasStaleAddresses, !directory.context.allowsLostMasters,
+            let owner = matched.ownerWithoutPod
+        {
             return log.error(
                 at: listing.location, "\(listing.displayName(owner)) owns slots, and no pod has its address",
                 "results for these pods would leave out its slots",

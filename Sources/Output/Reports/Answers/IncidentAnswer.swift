@@ -107,7 +107,16 @@ struct IncidentAnswer {
         let restore: String? = headlineLoss.map { _ in "Restore that data if you need it." }
         let reading: String? = warnings.isEmpty ? nil : "Read the unknown warnings. Their text may hold secrets."
         let inquiry: String? = troubles.isEmpty || worst?.cause == "crash" ? worst?.nextStep?.capitalizedFirst : nil
-        return (troubles.map(\.repair) + [restore, inquiry, reading]).notes(.now) + (logs.fix?.notes ?? [])
+        let causes: [AnswerNote] = troubles.map(\.repair).notes(.now)
+        let unknown: String? =
+            troubles.isEmpty || !causes.isEmpty
+            ? nil
+            : "No repair was found: the simulation does not reproduce this state. Pass every server's log, CLUSTER "
+                + "NODES and any dump, all saved now."
+        // The advice on a cause says more than the failure of the commands.
+        let steps: [AnswerNote]? = logs.repair.map { $0.steps.isEmpty && !causes.isEmpty ? [] : $0.notes }
+        return causes + (steps ?? [unknown].notes(.now)) + [restore, inquiry, reading].notes(.now)
+            + (logs.fix?.notes ?? [])
     }
 
     private var limits: [AnswerNote] {

@@ -89,6 +89,7 @@ struct RunAnswer {
     private var causes: [AnswerNote] {
         // Results of earlier releases have only the state at the end.
         let why: [AnswerNote] = result.diagnosis?.notes ?? page.causes.notes(.why)
+        if let repair = result.repair { return why + [result.diagnosis?.repair].notes(.now) + repair.notes }
         guard let action = result.intervention else { return why + [result.diagnosis?.repair].notes(.now) }
         return why + (result.network == nil ? [action.note] : [page.intervention.sentence].notes(.now))
     }

@@ -46,6 +46,8 @@ package struct DiffResult: CommandResult {
         @OmittedIfNil package var fields: [Field]?
         /// The change that `what-if` has made.
         @OmittedIfNil package var alternative: Alternative?
+        /// In `what-if`, the repair of each named event from which the cluster does not recover by itself.
+        @OmittedIfNil package var repairs: [RepairAdvice]? = nil
         /// The number of workers, if the answer depends on it and the input does not state it.
         @OmittedIfNil package var assumedWorkers: Int? = nil
 

@@ -56,7 +56,8 @@ package struct LoggedIncident: Codable, Sendable {
     /// The upper bound, in ms; nil if the logs give none.
     package var longest: Double?
     /// `shutdown`, `crash`, `killed`, `hang`, `cut`, `slowDisk`, `manualFailover`, `lostQuorum`, `resyncLoop`,
-    /// `workerLost`, `newAddresses`, `cannotStart`, `notJoined`, `failedSaves`, `replicationFails` or `tooFewReplicas`.
+    /// `workerLost`, `newAddresses`, `cannotStart`, `notJoined`, `failedSaves`, `replicationFails`,
+    /// `droppedReplica`, `slowScript` or `tooFewReplicas`.
     /// The cause is open with `processEnded`, `hangOrCut`, `minority` and `unknown`.
     package var cause: String
     /// The events that hit several servers: `lose-worker`, `drain`, `rolling-restart` or `restart-all`.
@@ -99,7 +100,7 @@ package struct LogSummary: Codable, Sendable {
     package struct FinalState: Codable, Sendable {
         /// `well`, `unknown`, `starting`, `syncing` or `removed`, or a trouble: `cannotStart`, `neverFormed`,
         /// `oldAddresses`, `lostID`, `notJoined`, `failedSaves`, `authFails`, `stopped`, `unreachable`, `resyncLoop`,
-        /// `standalone`, `masterUnreachable`, `syncFails`, `clusterDown` or `tooFewReplicas`.
+        /// `standalone`, `masterUnreachable`, `syncFails`, `noMaster`, `clusterDown` or `tooFewReplicas`.
         package var condition: String
         /// Whether it is a trouble.
         package var isBroken: Bool
@@ -109,7 +110,7 @@ package struct LogSummary: Codable, Sendable {
         package var summary: String
         /// The lines that show it.
         package var evidence: [LoggedIncident.Line] = []
-        /// The way to repair it, in sentences; nil if it needs none, or follows from another trouble.
+        /// The way to remove a cause outside the simulation, such as a damaged file, in sentences.
         package var repair: String?
 
         package init(condition: String, isBroken: Bool, servers: [String], summary: String) {
@@ -144,6 +145,8 @@ package struct LogSummary: Codable, Sendable {
     package var diagnosis: Diagnosis?
     /// The change that helps most with it.
     package var fix: EventFix?
+    /// The steps that repair the cluster from its state at the end; nil if it has no damage that can be simulated.
+    @OmittedIfNil package var repair: RepairAdvice?
 
     package init(servers: [String], period: String, notes: [String]) {
         self.servers = servers

@@ -225,6 +225,8 @@ package struct RunResult: CommandResult {
     /// The manual action for a cluster that does not recover by itself. It is simulated with a delay of one minute, or
     /// less in a short network fault, and is nil if no action is needed or none helps.
     package var intervention: OperatorAction?
+    /// The steps that repair the cluster, if it does not recover by itself.
+    @OmittedIfNil package var repair: RepairAdvice?
     @OmittedIfNil package var precision: PrecisionOutcome?
     /// The verdicts for `--expect` and the scenario's `expect`.
     @OmittedIfNil package var expectations: [ExpectationOutcome]?

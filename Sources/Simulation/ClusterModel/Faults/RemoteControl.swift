@@ -62,6 +62,14 @@ package final class RemoteControl {
         simulation.run(until: time)
     }
 
+    /// Takes over a run of any scenario at its first step. The scenario's horizon must leave room for the calls.
+    package init(following simulation: ClusterSimulation, run: Int) {
+        self.simulation = simulation
+        simulation.prepare(run)
+        time = simulation.faultTime
+        simulation.run(until: time)
+    }
+
     // MARK: Time
 
     package var elapsedSeconds: Double { Double(time - simulation.faultTime) / 1e9 }
@@ -74,7 +82,7 @@ package final class RemoteControl {
             simulation.run(until: simulation.faultTime + sample)
             nextSample = observer?.observe(at: sample, simulation)
         }
-        simulation.run(until: time)
+        simulation.runUnlessStopped(until: time)
         if isExposed { exposedSeconds += seconds }
     }
 
@@ -93,7 +101,7 @@ package final class RemoteControl {
     }
 
     /// Advances the clock to the moment of a call, and resumes gossip if it was being skipped as idle.
-    private func beginCall() {
+    func beginCall() {
         time += 1
         simulation.events.schedule(.remoteCall, at: time)
         simulation.run(until: time)
