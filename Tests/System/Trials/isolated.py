@@ -15,6 +15,7 @@ from incidents import cause_incident
 from lab import STATE, Lab
 from plan import Plan
 from pods import Pods
+from repairs import run_repair_trial
 from servers import Servers
 from trial import cause_faults, run_trial
 
@@ -41,7 +42,10 @@ def run_on_kubernetes(rehearse: str, folders: list[Path]) -> None:
             cluster.remove()
             gc.collect()
         cluster = Pods(Plan.load(folder), lab)
-        run_trial(rehearse, cluster, folder, cause_faults)
+        if cluster.plan.incident:
+            run_repair_trial(rehearse, cluster, folder)
+        else:
+            run_trial(rehearse, cluster, folder, cause_faults)
 
 
 def main() -> None:

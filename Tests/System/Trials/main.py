@@ -13,10 +13,11 @@ from engines import engine_of, server_for
 from incidents import INCIDENTS
 from lab import IMAGES
 from plan import Plan
+from repairs import draw_outage, show_repairs
 from report import Report
 from runner import Runner, is_finished
 
-DEFAULT_SEEDS = {"servers": "1-12", "kubernetes": "1-6", "logs": "1-4"}
+DEFAULT_SEEDS = {"servers": "1-12", "kubernetes": "1-6", "logs": "1-4", "repairs": "1-18"}
 
 
 def seeds(text: str) -> list[int]:
@@ -51,7 +52,7 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--reforecast", action="store_true")
     parser.add_argument("--replay", action="store_true")
     options = parser.parse_args()
-    has_pods = options.on == "kubernetes"
+    has_pods = options.on in ("kubernetes", "repairs")
     options.seeds = options.seeds or seeds(DEFAULT_SEEDS[options.on])
     if options.jobs is None:
         options.jobs = len(os.sched_getaffinity(0)) * (1 if has_pods or options.rate > 20 else 3)
@@ -61,14 +62,18 @@ def parse_options() -> argparse.Namespace:
         parser.error("KINDS needs ON=logs")
     if options.replay and (options.on == "logs" or options.reforecast or options.baseline):
         parser.error("REPLAY can't be combined with ON=logs, REFORECAST or BASELINE")
+    if options.on == "repairs" and (options.replay or options.reforecast or options.baseline or options.drill):
+        parser.error("ON=repairs can't be combined with REPLAY, REFORECAST, BASELINE or DRILL")
     if options.server and has_pods:
-        parser.error("SERVER does not apply to ON=kubernetes")
+        parser.error("SERVER does not apply to Kubernetes")
     if options.drill and not (has_pods and options.drill.parent.is_dir() and not options.drill.is_dir()):
         parser.error("DRILL must name a file in an existing folder, and needs ON=kubernetes")
     return options
 
 
 def draw_plans(options: argparse.Namespace, seed: int) -> list[Plan]:
+    if options.on == "repairs":
+        return [draw_outage(seed, list(IMAGES)[seed % len(IMAGES)])]
     if options.on == "kubernetes":
         return [draw_trial(seed, options.on, list(IMAGES)[seed % len(IMAGES)], options.rate)]
     engine = engine_of(options.server or server_for(seed))
@@ -82,7 +87,7 @@ def run_unfinished(options: argparse.Namespace, plans: list[Plan]) -> None:
     print(f"{len(unfinished)} to run, {len(plans) - len(unfinished)} already in {options.folder}", flush=True)
     if unfinished and os.geteuid() != 0:
         sys.exit("trials need root, to create their namespaces")
-    if unfinished and options.on == "kubernetes" and not Path("/sys/fs/cgroup/memory").is_dir():
+    if unfinished and plans[0].platform == "kubernetes" and not Path("/sys/fs/cgroup/memory").is_dir():
         sys.exit("the Kubernetes lab needs cgroup v1: boot with systemd.unified_cgroup_hierarchy=0")
     runner = Runner(options.rehearse, options.folder, options.server, options.drill)
     runner.run([plan for plan in unfinished if not plan.megabytes], options.jobs)
@@ -99,6 +104,8 @@ def main() -> int:
         except BlockingIOError:
             sys.exit(f"another run is using {options.folder}")
         run_unfinished(options, plans)
+    if options.on == "repairs":
+        return 0 if show_repairs([options.folder / plan.name for plan in plans]) else 1
     report = Report(options.rehearse, options.baseline, options.server, options.reforecast, options.replay)
     return 0 if report.show([options.folder / plan.name for plan in plans]) else 1
 

@@ -2,6 +2,7 @@
 from typing import Any
 
 from client import PORT
+from lab import NAMESPACE
 from plan import Plan
 
 LABELS = {"app": "cache"}
@@ -12,11 +13,16 @@ def resource(kind: str, name: str, api: str = "v1", **fields: object) -> dict[st
     return {"apiVersion": api, "kind": kind, "metadata": {"name": name, "labels": LABELS}, **fields}
 
 
-def volume(name: str) -> dict[str, Any]:
-    """The lab mounts a folder in memory in place of the NFS export."""
-    return resource("PersistentVolume", name, spec={
-        "capacity": CLAIM["resources"]["requests"], "accessModes": CLAIM["accessModes"],
-        "nfs": {"server": "10.96.0.1", "path": f"/{name}"}})
+def volume(plan: Plan, number: int, workers: list[str]) -> dict[str, Any]:
+    """The lab mounts a folder in memory in place of the NFS export. A local volume is one that only a worker may use."""
+    name = f"volume-{plan.seed}-{number}"
+    spec = {"capacity": CLAIM["resources"]["requests"], "accessModes": CLAIM["accessModes"],
+            "nfs": {"server": "10.96.0.1", "path": f"/{name}"}}
+    if plan.has_local_volumes and number in plan.servers:
+        term = {"key": "kubernetes.io/hostname", "operator": "In", "values": [workers[plan.placement[number]]]}
+        spec |= {"nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [term]}]}},
+                 "claimRef": {"namespace": NAMESPACE, "name": f"data-cache-{number}"}}
+    return resource("PersistentVolume", name, spec=spec)
 
 
 def container(plan: Plan) -> dict[str, Any]:
@@ -31,18 +37,19 @@ def container(plan: Plan) -> dict[str, Any]:
     }
     if plan.has_readiness_probe:
         spec["readinessProbe"] = {"tcpSocket": {"port": PORT}, "initialDelaySeconds": 2, "periodSeconds": 2}
-    # Command probes cost much CPU time, so only the trials that need one have it.
-    if any(fault.verb == "freeze" for fault in plan.faults):
+    # Command probes cost much CPU time, so only the trials that need one have it. It would spare a repair.
+    if not plan.incident and any(fault.verb == "freeze" for fault in plan.faults):
         spec["livenessProbe"] = {"exec": {"command": [f"{plan.product}-cli", "ping"]}, "periodSeconds": 4,
                                  "timeoutSeconds": 3, "failureThreshold": 2, "terminationGracePeriodSeconds": 2}
     return spec
 
 
-def objects(plan: Plan) -> list[dict[str, Any]]:
+def objects(plan: Plan, workers: list[str]) -> list[dict[str, Any]]:
     pod = {"terminationGracePeriodSeconds": 15, "containers": [container(plan)],
            "volumes": [{"name": "config", "configMap": {"name": f"cache-{plan.seed}"}}]}
+    spares = sum(fault.verb == "deleteClaim" for fault in plan.faults)
     return [
-        *(volume(f"volume-{plan.seed}-{server}") for server in plan.servers),
+        *(volume(plan, number, workers) for number in range(len(plan.servers) + spares)),
         # With the name of an earlier trial's ConfigMap, a kubelet could mount its cached copy.
         resource("ConfigMap", f"cache-{plan.seed}", data={"redis.conf": plan.redis_conf({"dir": "/data"})}),
         resource("Service", "cache", spec={"clusterIP": "None", "selector": LABELS, "ports": [{"port": PORT}]}),

@@ -37,7 +37,8 @@ class Plan:
     faults: list[Fault] = field(default_factory=list)
     horizon: float = 0
     has_readiness_probe: bool = False
-    # For the platform "logs": the kind of incident, and the master whose shard it hits.
+    has_local_volumes: bool = False
+    # For the platform "logs" and for repairs: the kind of incident. For logs, the master whose shard it hits.
     incident: str | None = None
     victim: int = 0
 

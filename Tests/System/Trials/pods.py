@@ -51,7 +51,7 @@ class Pods(Cluster):
     def start_all(self) -> None:
         """The first pods are placed as planned. The scheduler places their replacements."""
         kubectl("cordon", *self.workers)
-        create(manifests.objects(self.plan))
+        create(manifests.objects(self.plan, self.workers))
         wait_until("the pods exist", lambda: len(self.pods) == len(self.plan.servers))
         wait_until("the claims are bound", lambda: kubectl("get", "pvc").count("Bound") == len(self.pods), interval=0.5)
         create(manifests.bindings(self.plan, self.workers))
@@ -65,6 +65,8 @@ class Pods(Cluster):
         match fault.verb:
             case "delete":
                 kubectl("delete", "pod", f"cache-{fault.servers[0]}", "--wait=false", "--ignore-not-found")
+            case "deleteClaim":
+                kubectl("delete", f"pvc/data-cache-{fault.servers[0]}", f"pod/cache-{fault.servers[0]}", "--wait=false")
             case "rollout":
                 kubectl("rollout", "restart", "statefulset/cache")
                 self.operations.append(start_kubectl("rollout", "status", "statefulset/cache"))
