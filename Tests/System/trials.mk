@@ -1,7 +1,7 @@
 # A part of the Makefile. Paths are relative to the top of the repository.
 
 ##@ Tests on real servers (REHEARSE=PATH makes a NAME-test use that program instead of building one)
-.PHONY: kubernetes-test api-test capacity-checks sizing-test network-test trials trials-test servers
+.PHONY: kubernetes-test api-test rendering-test capacity-checks sizing-test network-test trials trials-test servers
 
 ## kubernetes-test: Follow the advice on a temporary Kubernetes. Needs root and micromamba.
 # CASES="hook meet" runs only these cases. A case that has passed with the same program and test files is skipped,
@@ -13,6 +13,11 @@ kubernetes-test: $(PROGRAM)
 # CASES selects cases.
 api-test: $(PROGRAM) test-dependencies
 	Tests/System/Kubernetes/api/run.sh $(REHEARSE) $(CASES)
+
+## rendering-test: Compare the verdicts for 40 charts and kustomizations with their real installs. Needs micromamba.
+# SEEDS="100 101 102" draws others.
+rendering-test: $(PROGRAM) test-dependencies
+	SCRIPT=rendering.py Tests/System/Kubernetes/api/run.sh $(REHEARSE) $(SEEDS)
 
 ## capacity-checks: Measure the errors of the sizing formulas, and update MeasuredOn.swift.
 # It uses the local redis-server (five minutes), and for memory each server in SERVERS (one minute).
