@@ -147,7 +147,10 @@ struct SizeSearch {
         let blocking = check.obstacles(in: model)
         if !blocking.isEmpty || options.isEmpty { obstacles = blocking }
         guard blocking.isEmpty else { return [] }
-        let needs = ServerNeeds(model, for: amounts, over: today.sizes, keepsMargin: true)
+        let needs =
+            check.aim == .shrink
+            ? ServerNeeds(shrinking: model, for: amounts, over: today.sizes)
+            : ServerNeeds(model, for: amounts, over: today.sizes, keepsMargin: true)
         // Servers may stay as large as the user has already made them.
         let largest = max(SizeBounds.serverMemory, today.sizes.serverMemory ?? 0, today.sizes[.memoryRequest] ?? 0)
         let allowsBusyThread = amounts.hotKey > 0 || amounts.headroom == 0

@@ -29,6 +29,11 @@ package struct ServerNeeds: Sendable {
         if let lean, harm(advised) > harm(lean) { self = lean } else { self = advised }
     }
 
+    /// The needs of a smaller cluster. It keeps today's backlog, because a longer one would take the saved memory.
+    package init(shrinking model: CapacityModel, for amounts: Demand, over today: Sizes) {
+        self.init(model, amounts, today, true, backlogSeconds: 0)
+    }
+
     private init(_ model: CapacityModel, _ amounts: Demand, _ today: Sizes, _ keepsMargin: Bool, backlogSeconds: Double)
     {
         let tested = keepsMargin ? amounts.withHeadroom : amounts

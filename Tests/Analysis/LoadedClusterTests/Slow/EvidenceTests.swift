@@ -28,6 +28,11 @@ struct EvidenceTests {
         #expect(small.fits == false && small.summary?.notes?.contains { $0.text.contains("needed 763Mi") } == true)
     }
 
+    @Test func aSmallerClusterGetsNoLongerBacklog() throws {
+        let words = try #require(try imported("peakMemory: 305MB", writes: 3000).answer().order?.smaller?.set)
+        #expect(!words.contains { $0.hasPrefix("repl-backlog-size") })
+    }
+
     @Test func withoutThePeakNoLowerLimitIsAdvisedOrPassed() throws {
         let earlier = imported("connections: 2")
         let today: CapacityResult = try earlier.answer()
