@@ -31,18 +31,22 @@ def wait(condition: Callable[[], bool], goal: str) -> None:
 
 class Member:
     """One server. Its data files are in memory, and its log is kept in `logs`."""
+    FILES: str | None = "/dev/shm"
 
     def __init__(
             self, cleanup: contextlib.ExitStack, program: str, host: str, logs: Path, directives: Mapping[str, str]):
         self.program, self.host, self.log = program, host, logs / f"{host}.log"
-        self.folder = Path(cleanup.enter_context(tempfile.TemporaryDirectory(dir="/dev/shm")))
+        self.folder = Path(cleanup.enter_context(tempfile.TemporaryDirectory(dir=self.FILES)))
         own = {**DIRECTIVES, **directives, "bind": host, "bind-source-addr": host, "logfile": f'"{self.log}"'}
         (self.folder / "redis.conf").write_text("".join(f"{name} {value}\n" for name, value in own.items()))
         self.start()
         cleanup.callback(self.kill)
 
+    def command(self) -> list[str]:
+        return [self.program, "redis.conf"]
+
     def start(self) -> None:
-        self.process = subprocess.Popen([self.program, "redis.conf"], cwd=self.folder, start_new_session=True)
+        self.process = subprocess.Popen(self.command(), cwd=self.folder, start_new_session=True)
         wait(self.connect, f"the start of {self.host}")
 
     def connect(self) -> bool:
@@ -76,10 +80,12 @@ class Member:
 class Cluster:
     """Starts and joins the servers. `cleanup` removes them."""
 
-    def __init__(self, cleanup: contextlib.ExitStack, program: str, logs: Path, directives: Mapping[str, str]):
+    def __init__(
+            self, cleanup: contextlib.ExitStack, program: str, logs: Path, directives: Mapping[str, str],
+            member: type[Member] = Member):
         logs.mkdir(parents=True, exist_ok=True)
-        self.masters = [Member(cleanup, program, host, logs, directives) for host in MASTERS]
-        self.replicas = [Member(cleanup, program, host, logs, directives) for host in REPLICAS]
+        self.masters = [member(cleanup, program, host, logs, directives) for host in MASTERS]
+        self.replicas = [member(cleanup, program, host, logs, directives) for host in REPLICAS]
         self.members = self.masters + self.replicas
         for shard, master in enumerate(self.masters):
             master.client.call("CLUSTER", "ADDSLOTSRANGE", SLOTS[shard][0], SLOTS[shard][-1])

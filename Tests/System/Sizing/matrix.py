@@ -12,17 +12,18 @@ from workloads import WORKLOADS
 
 NAMES = [*WORKLOADS, *CACHES]
 # All trials use the same addresses. Killing `unshare` ends the trial's servers too.
-ISOLATED_TRIAL = [
-    "unshare", "--net", "--pid", "--mount-proc", "--kill-child",
-    sys.executable, "-B", str(Path(__file__).with_name("trial.py"))]
+ISOLATED_TRIAL = ["unshare", "--net", "--pid", "--mount-proc", "--kill-child", sys.executable, "-B"]
 
 
-async def run_trial(rehearse: str, program: str, name: str, files: Path, jobs: asyncio.Semaphore) -> Outcome:
+async def run_trial(
+        rehearse: str, program: str, name: str, files: Path, jobs: asyncio.Semaphore,
+        script: str = "trial.py") -> Outcome:
     server = server_name(program)
     folder = files / f"{server} {name}".replace(" ", "-")
     async with jobs:
         shutil.rmtree(folder, ignore_errors=True)
-        process = await asyncio.create_subprocess_exec(*ISOLATED_TRIAL, rehearse, program, name, folder)
+        process = await asyncio.create_subprocess_exec(
+            *ISOLATED_TRIAL, Path(__file__).with_name(script), rehearse, program, name, folder)
         try:
             status = await process.wait()
         except asyncio.CancelledError:
