@@ -1,7 +1,7 @@
 # A part of the Makefile. Paths are relative to the top of the repository.
 
 ##@ Tests on real servers (REHEARSE=PATH makes a NAME-test use that program instead of building one)
-.PHONY: kubernetes-test api-test rendering-test capacity-checks sizing-test network-test trials trials-test servers
+.PHONY: kubernetes-test api-test rendering-test capacity-checks sizing-test peak-test network-test trials trials-test servers
 
 ## kubernetes-test: Follow the advice on a temporary Kubernetes. Needs root and micromamba.
 # CASES="hook meet" runs only these cases. A case that has passed with the same program and test files is skipped,
@@ -37,6 +37,14 @@ sizing-test: $(PROGRAM) package-dependencies
 	@command -v tc >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=iproute2
 	python3 -B Tests/System/Sizing/run.py "$(REHEARSE)" redis-server $(filter-out .build/servers/redis-server=6.%,$(SERVERS)) \
 		$(if $(WORKLOADS),--workloads $(WORKLOADS))
+
+## peak-test: Run drawn workloads under the advised memory limit. Needs root and cgroup v1.
+# SEEDS=1-20 takes ten minutes. It uses the local redis-server, and SERVERS from 7.0 on.
+peak-test: $(PROGRAM) package-dependencies
+	@command -v redis-server >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=redis-server
+	@command -v ip >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=iproute2
+	python3 -B Tests/System/Sizing/peaks.py "$(REHEARSE)" redis-server $(filter-out .build/servers/redis-server=6.%,$(SERVERS)) \
+		$(if $(SEEDS),--seeds $(SEEDS))
 
 ## network-test: Check the forecasts of 12 network faults. Needs root.
 # It saves the forecasts first, and tries each fault 8 times on SERVERS or else redis-server (8 minutes per server).

@@ -23,8 +23,7 @@ package enum SimulatorLimitations {
     package static let notSized = [
         "Contention: servers that share a core, a network link or the kernel's page cache slow each other down. "
             + "busyNeighbours affects the limits, but not the latencies.",
-        "Hot keys within a shard: writes are assumed to be spread evenly. Hot keys would cause less copy-on-write "
-            + "during a fork.",
+        "Hot keys within a shard, unless measured forks or demand.writeSpread show them.",
         "Lua, Pub/Sub and client-side caching. Streams and modules' types count only with their measured bytes.",
         "Fragmentation that grows over months: the ratio is constant.",
         "The page cache and socket buffers of the kernel, which count against a container's limit but can be reclaimed "
