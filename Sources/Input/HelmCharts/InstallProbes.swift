@@ -1,6 +1,7 @@
 import Manifests
 import ModelFile
 import ModelSources
+import OperatingSystem
 import SavedText
 
 /// Finds out whether a chart's objects depend on something that only an install knows.
