@@ -21,6 +21,11 @@ package struct InitialFiles: Sendable, Equatable {
         "/etc/alternatives", "/etc/apk", "/etc/apt", "/etc/default", "/etc/dpkg", "/etc/pam.d", "/etc/profile.d",
         "/etc/security", "/etc/ssl", "/etc/sysctl.d", "/etc/systemd",
     ]
+    /// Their files /etc/NAME.conf.
+    private static let systemSettings: Set<Substring> = [
+        "adduser", "ca-certificates", "debconf", "deluser", "e2scrub", "gai", "host", "ld.so", "libaudit", "mke2fs",
+        "nsswitch", "pam", "resolv", "sysctl", "udhcpd", "xattr",
+    ]
     /// The folders that the images have, without any contents.
     private static let emptyFolders: [String] = ["/", "/etc", "/home", "/media", "/mnt", "/opt", "/srv", "/tmp"]
 
@@ -45,9 +50,20 @@ package struct InitialFiles: Sendable, Equatable {
         return fixed == mount.path || files.contains { $0.isWithin(fixed) }
     }
 
+    /// Configuration files and secrets that are in a system folder, but belong to no public image and no platform.
+    private static func isLeftToUser(_ path: String) -> Bool {
+        if path.hasPrefix("/usr/local/etc/") { return true }
+        if let name = path.wholeMatch(of: /\/etc\/([^\/]+)\.conf/)?.1 { return !systemSettings.contains(name) }
+        // The platforms' own folders are named like kubernetes.io.
+        if let name = path.prefixMatch(of: /(?:\/var)?\/run\/secrets\/([^\/]+)/)?.1 {
+            return ![".io", ".com", "azure", "tokens"].contains(where: name.hasSuffix)
+        }
+        return path.hasSuffix(".conf") && ["/var", "/run"].contains(where: path.isWithin)
+    }
+
     private func mayBeInImage(_ path: String, isPattern: Bool) -> Bool {
         if !hasStockImage || Self.emptyFolders.contains(path) { return true }
-        if path.hasPrefix("/usr/local/etc/") { return false }
+        if Self.isLeftToUser(path) { return false }
         let parts = path.split(separator: "/")
         let namesServer = path.contains("redis") || path.contains("valkey")
         // Such as /etc/hosts, /etc/alpine-release and /.dockerenv.

@@ -24,6 +24,12 @@ struct WithheldFixTests {
 
         """
 
+    @Test func askingForItDoesNotBlameTheCluster() throws {
+        let scratch = try Scratch()
+        let result = try Tool.run("what-if", try scratch.write("cache.yaml", Self.manifest), "hook", "delete-master")
+        #expect(result.output.hasPrefix("cache: Rehearse can't try hook."), "\(result)")
+    }
+
     @Test(arguments: [("what-if", ["delete-master"]), ("overview", [])])
     func theHookIsNamed(command: String, words: [String]) throws {
         let scratch = try Scratch()

@@ -27,6 +27,7 @@ struct StartScriptTests {
         appending("/etc/ledger/more.conf"), appending("/usr/local/etc/redis/redis.conf"), appending("/conf/other.conf"),
         "if [ -d /more ]; then cat /more/* >> /data/a.conf; fi", "cat /more.conf >> /data/a.conf || true",
         "for f in /etc/ledger/*.conf; do [ -s $f ] && cat $f >> /data/a.conf; done",
+        appending("/etc/more.conf"), appending("/run/secrets/password"), appending("/var/lib/ledger/more.conf"),
         "T=$(mktemp); date > $T; \(appending("/opt/more.conf"))",
     ])
     func aFileThatNothingProvidesIsAbsent(script: String) throws {
@@ -44,6 +45,7 @@ struct StartScriptTests {
         (appending("/data/more.conf"), "redis:7.4"),
         (appending("/vault/secrets/more.conf"), "redis:7.4"),
         ("wget -P /opt $URL; \(appending("/opt/a"))", "redis:7.4"),
+        (appending("/etc/resolv.conf"), "redis:7.4"), (appending("/run/secrets/kubernetes.io/a"), "redis:7.4"),
         ("cp -r $FOLDER /opt; \(appending("/opt/a/b"))", "redis:7.4"),
     ])
     func aFileThatMayExistLeavesTheConfigurationUnknown(script: String, image: String) throws {

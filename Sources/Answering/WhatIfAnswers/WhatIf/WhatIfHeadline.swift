@@ -42,6 +42,10 @@ struct WhatIfHeadline {
     func text(of cluster: DiffResult.Cluster) -> String {
         guard let alternative = cluster.alternative else { return cluster.summary }
         let label: String = alternative.label.split(separator: " ").count > 3 ? "these changes" : alternative.shortLabel
+        // Without a changed setting, only a step of a plan can be the obstacle.
+        if alternative.obstacle != nil, alternative.settings.isEmpty, !alternative.label.isEmpty {
+            return "Rehearse can't try \(label)"
+        }
         if alternative.obstacle != nil { return "with \(label), the cluster can't run" }
         let asked: [Figure] = cluster.askedEvents
         let isInDoubt: Bool =
