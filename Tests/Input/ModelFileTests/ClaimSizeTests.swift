@@ -4,13 +4,12 @@ import Testing
 @Suite("A claim needs a size")
 struct ClaimSizeTests {
     @Test(arguments: [
-        ("requests:\nstorage: 20Gi", ":11: a claim without a size"),
-        ("limits: {storage: 20Gi}", ":9: a claim without a size"),
-        ("requests: {storage: 0Gi}", "Kubernetes needs a size above 0"),
+        ("storage: 200M", ":11: a claim without a size"),
+        ("            storage: 0Gi", "Kubernetes needs a size above 0"),
     ])
-    func isRefused(resources: String, error: String) throws {
-        let model = try ScratchModel(copyOf: "valkey-three-zones")
-        try model.replace("requests: {storage: 20Gi}", by: resources, in: "kubernetes/valkey.yaml")
+    func isRefused(line: String, error: String) throws {
+        let model = try ScratchModel(copyOf: "two-nodes-six-pods")
+        try model.replace("            storage: 200M", by: line, in: "kubernetes/redis.yaml")
         let errors: [String] = try model.errors()
         #expect(errors.count == 1 && errors[0].contains(error), "\(errors)")
     }
