@@ -28,6 +28,21 @@ struct ChildTests {
         #expect((outcome.anySlotUnserved > 0) == (limitOverPeak < 1))
     }
 
+    @Test("A fork copies at least as much as the last measured one", arguments: [("1900Mi", true), ("2100Mi", false)])
+    func measuredFork(limit: String, isKilled: Bool) throws {
+        let demand: String = """
+            apiVersion: rehearse/v1
+            kind: Demand
+            metadata: {name: measured}
+            spec:
+              observed: [{server: a, shard: 0, residentMemory: 1000Mi, copiedMemory: 1000Mi}]
+            """
+        let cluster = try LoadedCluster(
+            LoadedCluster.sized, directives: Self.onRequestOnly, memory: limit, demand: demand)
+        #expect(try peakOfFork(cluster) < 1.5e9)
+        #expect(cluster.run([Self.rewrite]).outcome.saveIncidents.map(\.effect) == (isKilled ? [.copyOnWrite] : []))
+    }
+
     @Test func aChildOnAStalledDiskGoesOnCopying() throws {
         let peak: Double = try peakOfFork(LoadedCluster(LoadedCluster.sized, directives: ""))
         let cluster = try LoadedCluster(LoadedCluster.sized, directives: "", memory: "\(Int(1.02 * peak))")

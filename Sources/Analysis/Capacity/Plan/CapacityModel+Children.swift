@@ -28,7 +28,11 @@ extension CapacityModel {
         load.forkPause = server.forkPause
         load.diskBandwidth = demand.hardware.storageBandwidth
         load.isLimitedByDisk = knownStorageBandwidth != nil
-        if let memoryLimit { load.streamLimit = server.memory.streamUntilChildExceeds(memoryLimit) }
+        if let memoryLimit {
+            let memory: ServerMemory = server.memory
+            load.streamLimit = min(
+                memory.streamUntilChildExceeds(memoryLimit), memory.streamUntilMeasuredForkExceeds(memoryLimit))
+        }
         guard isRoutine, server.files.snapshot > 0 else { return load }
         load.snapshotPause = directives.savePoints.compactMap { $0.period(writes: server.writes) }.min()
         if server.files.rewritesPerDay > 0 { load.rewritePause = 86_400 / server.files.rewritesPerDay }
@@ -48,5 +52,13 @@ extension ServerMemory {
         guard exceeds(after: most) else { return .infinity }
         guard !exceeds(after: 0) else { return -1 }
         return Bisection.first(in: 1...most, within: 1.001, where: exceeds(after:)) ?? .infinity
+    }
+
+    /// The same for a fork that copies as much as the last measured one, at an even rate.
+    fileprivate func streamUntilMeasuredForkExceeds(_ limit: Double) -> Double {
+        let headroom: Double = limit - max(stack(.steady).resident, peaks.resident)
+        guard peaks.copied > max(0, headroom) else { return .infinity }
+        let stream: Double = streamPerSecond * childSeconds * headroom / peaks.copied
+        return stream > 0 ? stream : -1
     }
 }
