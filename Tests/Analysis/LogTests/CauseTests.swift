@@ -96,11 +96,13 @@ extension AftermathTests {
     @Test(arguments: [
         ("Currently unable to failover: Failover attempt expired.", "noMaster"), ("DB saved on disk", "noMaster"),
         ("Failover election won: I'm the new master.", "well"),
+        ("Successful partial resynchronization with master.", "well"),
         ("Clear FAIL state for node \(old): is reachable again and nobody is serving its slots", "well"),
     ])
     func aShardHasNoMasterUntilItsElectionEnds(line: String, condition: String) throws {
         let found = try finder([["10.0 S Starting a failover election for epoch 8.", "20.0 S \(line)"]])
         #expect(found.finalStates.map(\.condition.rawValue) == [condition])
+        #expect(found.finalStates[0].mayFailOver == line.hasPrefix("DB saved"))
     }
 
     @Test(arguments: [(16, true), (50, false)])

@@ -28,7 +28,7 @@ package struct FinalState {
     /// When a trouble whose evidence is repeated began.
     var since: Int?
 
-    /// Whether the replica has missed its master for too short a time to rule out a failover.
+    /// Whether the replica has missed its master, or waited for votes, too briefly to rule out a failover.
     package internal(set) var mayFailOver: Bool = false
 }
 
@@ -58,6 +58,10 @@ struct FinalStates {
                 state.since = first.time
                 let detection: Int = 2 * (settings.nodeTimeout ?? LoggedFault.defaultTimeout) + LogWindow.election
                 state.mayFailOver = logs.servers.allSatisfy { $0.lastTime < first.time + detection }
+            }
+            if condition == .noMaster {
+                let last: LogEntry? = logs.servers[server].entries[...].last(.electionExpired, .tooStale, .follows)
+                state.mayFailOver = last == nil || last?.kind == .follows
             }
             return state
         }

@@ -17,6 +17,11 @@ struct LogFolder {
         let root = FolderEntry(path.count > 1 && path.hasSuffix("/") ? String(path.dropLast()) : path)
         guard root.isFolder else { return nil }
         folders = [root]
+        // A link to a folder above the root would add the logs of its neighbours.
+        var parent = FolderEntry(root.path + "/..")
+        while parent.identity != root.identity, visited.insert(parent.identity).inserted {
+            parent = FolderEntry(parent.path + "/..")
+        }
         while let folder = folders.popLast() ?? links.popLast() {
             guard visited.insert(folder.identity).inserted else { continue }
             guard visited.count <= Self.maxFolders else {
@@ -24,7 +29,7 @@ struct LogFolder {
                     path, "more than \(Self.maxFolders) folders", "at most that many are searched for logs",
                     "name the subfolder with the servers' logs")
             }
-            do { try add(folder.path, isRoot: visited.count == 1) } catch { throw ModelError([error]) }
+            do { try add(folder.path, isRoot: folder.identity == root.identity) } catch { throw ModelError([error]) }
         }
         if logs.isEmpty { return nil }
         logs.sort { $0.split(separator: "/").lexicographicallyPrecedes($1.split(separator: "/")) }

@@ -67,7 +67,8 @@ struct ReplayLogsTests {
     }
 
     @Test func linksAddNoServersAndChangeNoNames() throws {
-        let links: String = "ln -s . again && ln -s cache-0.log a.log && mkdir z && mv cache-3.log z && ln -s z b"
+        let links: String =
+            "ln -s . again && ln -s .. up && ln -s cache-0.log a.log && mkdir z && mv cache-3.log z && ln -s z b"
         #expect(try replay(after: links) == replay(after: "mkdir z && mv cache-3.log z"))
     }
 
