@@ -14,7 +14,9 @@ extension ServerShell {
     }
 
     /// Sets the shell variable SLOT to the open slot, which only the own line of a master that was not replaced shows.
-    package func findOpenSlot(on master: Int) -> String {
-        "SLOT=$(\(redis(master, "CLUSTER NODES")) | grep -oE '\\[[0-9]+-' | tr -d '[-' | head -n 1)"
+    /// Without such a master, no server tells its number, so the command stops unless the user has set it.
+    package func findOpenSlot(on master: Int?) -> String {
+        guard let master else { return #": "${SLOT:?set it to the last slot that the resharding has printed}""# }
+        return "SLOT=$(\(redis(master, "CLUSTER NODES")) | grep -oE '\\[[0-9]+-' | tr -d '[-' | head -n 1)"
     }
 }

@@ -211,8 +211,7 @@ extension RepairRun {
     mutating func reopenSlots() {
         for slot in control.simulation.brokenSlots {
             guard let source = slot.source, let target = slot.target else { continue }
-            let action: RepairStep.Action = .reopenSlot(
-                source: source, target: target, intact: slot.wasSource ? target : source)
+            let action: RepairStep.Action = .reopenSlot(source: source, target: target, witness: slot.witness)
             take(RepairStep(action: action, loss: .none)) { $0.reopenSlots() }
         }
     }

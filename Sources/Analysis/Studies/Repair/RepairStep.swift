@@ -24,8 +24,8 @@ struct RepairStep: Hashable, Sendable {
         case join(Int, master: Int)
         case followAgain([Int])
         case allowWrites([Int])
-        /// `intact` is the one of both masters that was not replaced.
-        case reopenSlot(source: Int, target: Int, intact: Int)
+        /// `witness` still marks the slot; nil if both masters were replaced.
+        case reopenSlot(source: Int, target: Int, witness: Int?)
 
         var bringsServersBack: Bool {
             switch self {

@@ -57,11 +57,11 @@ struct RepairWording {
             )
         case .followAgain(let servers):
             (.replicate, "Point replicas at their masters' new addresses", shell.followAgain(servers))
-        case .reopenSlot(let source, let target, let intact):
+        case .reopenSlot(let source, let target, let witness):
             (
                 .reopenSlot, "Reopen the migrating slot between \(names([source, target]))",
                 [
-                    ([shell.findOpenSlot(on: intact)] + shell.reopenSlot("\"$SLOT\"", source: source, target: target))
+                    ([shell.findOpenSlot(on: witness)] + shell.reopenSlot("\"$SLOT\"", source: source, target: target))
                         .joined(separator: " && ")
                 ]
             )
