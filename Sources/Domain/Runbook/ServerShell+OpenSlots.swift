@@ -17,6 +17,7 @@ extension ServerShell {
     /// Without such a master, no server tells its number, so the command stops unless the user has set it.
     package func findOpenSlot(on master: Int?) -> String {
         guard let master else { return #": "${SLOT:?set it to the last slot that the resharding has printed}""# }
-        return "SLOT=$(\(redis(master, "CLUSTER NODES")) | grep -oE '\\[[0-9]+-' | tr -d '[-' | head -n 1)"
+        return "SLOT=$(\(redis(master, "CLUSTER NODES")) | grep -oE '\\[[0-9]+-' | tr -d '[-' | head -n 1) && "
+            + #": "${SLOT:?no slot is open}""#
     }
 }

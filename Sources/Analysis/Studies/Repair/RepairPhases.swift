@@ -233,7 +233,7 @@ extension RepairRun {
                 guard servers.contains(where: { $0.answers && $0.isMember && $0.dataset == servers[p].dataset }) else {
                     continue
                 }
-                take(RepairStep(action: .flush(p), loss: .none)) { $0.flush(p) }
+                take(RepairStep(action: .flush(p), loss: .writes)) { $0.flush(p) }
             }
             take(RepairStep(action: .join(p, master: master), loss: .none)) { control in
                 control.perform(.meet(.process(p), with: .process(master)))

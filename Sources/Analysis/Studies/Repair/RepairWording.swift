@@ -85,7 +85,7 @@ struct RepairWording {
                 + "servers may write to the same files."
         case .takeOver(let replicas):
             "Make sure that \(replicas.count == 1 ? "its old master is" : "their old masters are") down."
-        case .reopenSlot: "Then finish the resharding."
+        case .reopenSlot: "Finish the resharding later: keys written meanwhile can be on both."
         case .allowWrites: "Undo it when the replicas are back."
         default: nil
         }
@@ -97,6 +97,7 @@ struct RepairWording {
         case (.keys, .takeOver), (.keys, .assignSlots): "These slots start empty: all their keys are lost."
         case (.keys, _): "A master comes back empty: all its keys are lost."
         case (.writes, .takeOver): "Writes that were not replicated are lost."
+        case (.writes, .flush): "Writes that only this server has are lost."
         case (.writes, .meet): "It can lose writes, if a replica is elected in place of its master."
         case (.writes, .allowWrites): "A failover can then lose more writes."
         case (.writes, _): "Writes that a returning master has not saved are lost."

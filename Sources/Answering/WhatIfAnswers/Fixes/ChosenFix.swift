@@ -1,6 +1,7 @@
 import Alternatives
 package import Assessment
 import ClusterAnswers
+import ClusterModel
 package import FixChoice
 import Planning
 import Requests
@@ -72,6 +73,10 @@ package struct ChosenFix {
             return "The likely fix can't be tried yet. \(withheld)"
         }
         if lab.hasExcludedParts { return "No allowed step helps. Without --patch and --skip, more changes are tried." }
+        if event.diagnosis.cause.id == .obstacle(.stuckImport) {
+            return "Move slots atomically, which needs Redis 8.4, or run Valkey 8 or later, whose replicas know the "
+                + "open slot."
+        }
         if event.waitsForFault {
             return
                 "No change that Rehearse tried helps. Downtime ends with the fault or when you act, so alert on it."

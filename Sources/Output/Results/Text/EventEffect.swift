@@ -35,7 +35,8 @@ package struct EventEffect {
         let downtime: Downtime = run.outage.anySlot
         median = downtime.p50
         tail = downtime.p99
-        until = run.intervention == nil ? "for over \(Phrase.setting(run.horizon * 1e6))" : "until you act"
+        let needsAction: Bool = run.intervention != nil || run.repair?.steps.isEmpty == false
+        until = needsAction ? "until you act" : "for over \(Phrase.setting(run.horizon * 1e6))"
         endless = Double(downtime.unended) / Double(max(1, run.replications))
         withoutKeys = run.probabilities.withoutKeys?.value ?? 0
         recovered = run.probabilities.recovered.value ?? 0
@@ -80,7 +81,7 @@ package struct EventEffect {
         if withoutKeys > 0 { return "loses keys\(Self.frequency(withoutKeys))" }
         // Lost writes are counted when a shard has a master again.
         guard endless == 0, lostWrites.rounded() >= 1 else { return nil }
-        return "loses \(Phrase.count(Int(lostWrites.rounded()), "acknowledged write"))"
+        return "loses \(Phrase.small(lostWrites.rounded())) acknowledged write\(lostWrites < 1.5 ? "" : "s")"
     }
 
     private var failure: String? {
