@@ -130,7 +130,7 @@ extension ServerShell {
     }
 
     package func uncordon(_ worker: String) -> Step {
-        Step(.uncordon(worker: worker), shown: "kubectl uncordon \(quoted([worker]))")
+        Step(.uncordon(worker: worker), shown: "\(kubectl) uncordon \(quoted([worker]))")
     }
 
     /// Moves a replica away from the cordoned workers, and waits until it is back in sync.

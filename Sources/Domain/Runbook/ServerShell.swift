@@ -10,6 +10,8 @@ package struct ServerShell: Sendable {
     /// Nil if the servers run without Kubernetes.
     let deployment: KubernetesDeployment?
     package let cli: RedisCLI
+    /// The options that choose the cluster, such as `--context`.
+    package var kubectlOptions: [String] = []
 
     package init(_ model: SystemModel) {
         self.model = model
@@ -34,10 +36,12 @@ package struct ServerShell: Sendable {
         kubectl("exec", "\(Phrase.shellQuoted(target(server)))\(containerOption(of: server)) -- \(command)")
     }
 
+    var kubectl: String { (["kubectl"] + kubectlOptions.map(Phrase.shellQuoted)).joined(separator: " ") }
+
     package func kubectl(_ verb: String, _ arguments: String) -> String {
         let namespace = deployment?.roster.namespace ?? "default"
         let namespaceOption = namespace == "default" ? "" : " -n \(Phrase.shellQuoted(namespace))"
-        return "kubectl \(verb)\(namespaceOption) \(arguments)"
+        return "\(kubectl) \(verb)\(namespaceOption) \(arguments)"
     }
 
     /// A server's pod as kubectl exec takes it.

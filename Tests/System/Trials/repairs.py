@@ -109,8 +109,12 @@ def answer_in(folder: Path) -> dict:
     return {}
 
 
+def repair_in(folder: Path) -> dict:
+    return answer_in(folder).get("logs", {}).get("repair", {})
+
+
 def steps_in(folder: Path) -> list[dict]:
-    return answer_in(folder).get("logs", {}).get("repair", {}).get("steps", [])
+    return repair_in(folder).get("steps", [])
 
 
 def follow(cluster: Pods, steps: list[dict]) -> None:
@@ -136,8 +140,9 @@ def misses(truth: Truth, folder: Path) -> list[str]:
     steps = steps_in(folder)
     logged = [loss["kind"] for entry in answer_in(folder).get("recordings", [])
               for loss in entry["incident"].get("losses", [])]
-    announces_keys = "emptied" in logged or any(step["losesKeys"] for step in steps)
-    announces_writes = bool(logged) or any(step["canLoseWrites"] for step in steps)
+    emptied = repair_in(folder).get("emptiedShards", [])
+    announces_keys = "emptied" in logged or bool(emptied) or any(step["losesKeys"] for step in steps)
+    announces_writes = announces_keys or bool(logged) or any(step["canLoseWrites"] for step in steps)
     checks = {
         "writes did not resume": truth.has_recovered,
         "the writes could not be checked": not truth.has_recovered or all(s.lost is not None for s in truth.shards),

@@ -6,6 +6,8 @@ package struct ServerEnding {
     package let id: String?
     /// The last node ID that it had before that one.
     package let formerID: String?
+    /// `IP:PORT`, if it has logged both.
+    package let address: String?
     package let role: LogLine.Role?
     /// When it last won an election or took over, in ms since 1970.
     package let promotedAt: Int?
@@ -36,9 +38,12 @@ extension ClusterLogs {
             if case .joined = state.membership { isAlone = false }
             var isLinkFailing: Bool = state.openDial != nil
             if case .failing = state.link { isLinkFailing = true }
+            let ip: String? = log.entries[...].last(.ownAddress)?.message.value
+            let port: String? = log.entries[...].last(.port)?.message.value
             return ServerEnding(
                 name: log.name, id: id, formerID: identities.last { $0.message.node != id }?.message.node,
-                role: state.role, promotedAt: log.entries[...].last(.electionWon, .takenOver)?.time,
+                address: ip.flatMap { ip in port.map { "\(ip):\($0)" } }, role: state.role,
+ promotedAt: log.entries[...].last(.electionWon, .takenOver)?.time,
                 master: state.masterAddress.map { identity(at: $0, log.lastTime) },
                 isLinkFailing: isLinkFailing && state.role == .replica, isAlone: isAlone, hasData: hasData)
         }

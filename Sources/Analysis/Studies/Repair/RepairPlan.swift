@@ -15,6 +15,8 @@ package struct Damage: Sendable {
     package var firstIDs: [Int: String] = [:]
     /// The servers' names in sentences.
     package var names: [String]
+    /// The options that choose the cluster for kubectl, such as `--context`.
+    package var kubectlOptions: [String] = []
     /// False if the model's slots are only defaults for those of a real cluster.
     package var knowsSlots: Bool = true
 
@@ -77,6 +79,8 @@ package struct RepairPlan: Sendable {
     package var remains: String?
     /// The lost workers whose keys the steps give up.
     package var abandonedWorkers: [String] = []
+    /// The first masters of the shards that have none of their keys in the end.
+    package var emptiedShards: [String] = []
     /// The steps name the servers of one run, and others hit other servers.
     package var isExample: Bool = false
 }

@@ -152,6 +152,7 @@ package struct RepairSearch: Sendable {
             outage: outage, delay: result.works ? Durations(alike.map(\.delay))?.p50.value : nil,
             remains: cause ?? (result.works ? nil : result.outcome.obstacle.rawValue),
             abandonedWorkers: Set(steps.flatMap(\.abandonedWorkers)).sorted(),
+            emptiedShards: result.outcome.emptiedShards.map { damage.names[$0] },
             isExample: !damage.isObserved
                 && ((hasOtherVictims && alike.count < results.count)
                     || (restsOnRoles && damage.model.evidence.roles.source == .assumed))

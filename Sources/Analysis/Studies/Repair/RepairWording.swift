@@ -10,7 +10,9 @@ struct RepairWording {
 
     init(_ damage: Damage) {
         self.damage = damage
-        shell = ServerShell(damage.model)
+        var shell = ServerShell(damage.model)
+        shell.kubectlOptions = damage.kubectlOptions
+        self.shell = shell
     }
 
     private func names(_ servers: [Int]) -> String {

@@ -14,6 +14,7 @@ extension RepairAdvice {
             steps: steps, stopsWrites: plan.stopsWrites, recovered: ShareValue(plan.recovered),
             downtime: plan.delay.map { ($0 / 1e6).rounded() }, remains: plan.remains)
         abandonedWorkers = plan.abandonedWorkers
+        emptiedShards = plan.emptiedShards
         isExample = plan.isExample
     }
 }

@@ -84,7 +84,13 @@ struct LogReport {
     }
 
     /// Nil if the simulated cluster recovers by itself.
-    private func repair(of damage: Damage) -> RepairPlan? {
+    private func repair(of observed: Damage) -> RepairPlan? {
+        var damage: Damage = observed
+        // The commands name the namespace themselves.
+        damage.kubectlOptions = (request.cluster?.host.kubectlOptions ?? []).filter { $0 != "--no-exec" }
+        if let index = damage.kubectlOptions.firstIndex(of: "-n") {
+            damage.kubectlOptions.removeSubrange(index..<min(index + 2, damage.kubectlOptions.count))
+        }
         let effort = Effort(runCount: 1, seed: options.seed, threads: options.jobs, shouldStop: options.shouldStop)
         return try? RepairSearch(damage, effort).plan(runs: Array(0..<SampleSize(damage.model).pilotRuns))
     }

@@ -47,7 +47,7 @@ extension EndServer {
     /// The model's pods, or else the servers that have a log.
     static func all(in logs: ClusterLogs, _ states: [FinalState], _ loaded: LoadedModel?) -> [EndServer] {
         let endings: [ServerEnding] = logs.endings
-        var servers: [EndServer] = endings.map { EndServer(name: $0.name, log: $0) }
+        var servers: [EndServer] = endings.map { EndServer(name: $0.name, address: $0.address, log: $0) }
         if let deployment = loaded?.model.kubernetes,
             endings.contains(where: { deployment.roster.names.contains($0.name) })
         {

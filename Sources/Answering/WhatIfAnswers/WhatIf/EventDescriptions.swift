@@ -119,7 +119,10 @@ struct EventDescriptions {
             return [advice, intervention.risk].compactMap(\.self).joined(separator: " ")
         }
         // Commands for several events or clusters would hide the comparison.
-        let repair: [AnswerNote] = event.repair.map { events.count == 1 && !hasChange ? $0.notes : [$0.summary] } ?? []
+        let isAlone: Bool = events.count == 1 && !hasChange
+        let commands: [String] = isAlone ? event.remedy?.intervention?.commands ?? [] : []
+        let repair: [AnswerNote] =
+            event.repair.map { isAlone ? $0.notes : [$0.summary] } ?? commands.map { AnswerNote(.now, "", command: $0) }
         return [remedy ?? event.remedy?.obstacle ?? line.diagnosis?.repair].notes(.now) + repair
             + [line.status == .down ? nil : line.drift?.note].compactMap(\.self) + (event.network?.costs ?? [])
     }

@@ -43,6 +43,8 @@ package struct RepairAdvice: Codable, Sendable {
     package var remains: String?
     /// The lost workers that have the only copy of some keys, which the steps give up.
     package var abandonedWorkers: [String] = []
+    /// The shards that have none of their keys in the end, each named by its master before the damage.
+    package var emptiedShards: [String] = []
     /// True if the names depend on the victim, or on roles that are assumed.
     package var isExample: Bool = false
 
@@ -66,7 +68,7 @@ extension RepairAdvice {
                 + step.commands.dropFirst().map { AnswerNote(.now, "", command: $0) }
         }
         let example: String? = isExample ? "The names are an example: in an outage, replay finds them." : nil
-        return [lastResort].notes(.now) + numbered + [sentences(result, safety, doubt, rest, example)].notes(.now)
+        return [lastResort].notes(.now) + numbered + [sentences(result, safety, earlierLoss, doubt, rest, example)].notes(.now)
     }
 
     /// The same without commands, for an answer that compares several events or clusters.
@@ -103,6 +105,12 @@ extension RepairAdvice {
         let safe: Int = steps.count { !$0.canLoseWrites }
         if safe == steps.count { return safe == 1 ? "It loses no writes." : "No step loses writes." }
         return safe > 0 ? "No other step loses writes." : nil
+    }
+
+    private var earlierLoss: String? {
+        guard !emptiedShards.isEmpty, !steps.contains(where: \.losesKeys) else { return nil }
+        let shards: String = emptiedShards.count > 3 ? "\(emptiedShards.count) shards" : Phrase.list(emptiedShards)
+        return "The keys of \(shards) are lost already."
     }
 
     private var doubt: String? {
