@@ -28,12 +28,10 @@ extension ServerShell {
         return ["for pod in \(servers.map { Phrase.shellQuoted(target($0)) }.joined(separator: " ")); do \(call); done"]
     }
 
-    private func retrying(_ command: String, until reply: String) -> String {
-        "until \(command) | grep -q \(reply); do sleep 1; done"
+    /// Waits until a server runs and has loaded its data, for 15 minutes or a little more.
+    package func awaitReply(of server: Int) -> String {
+        "for try in $(seq 900); do \(redis(server, "PING")) | grep -E 'PONG|NOAUTH' && break; sleep 1; done"
     }
-
-    /// Waits until a server runs, and has loaded its data.
-    package func awaitReply(of server: Int) -> String { retrying(redis(server, "PING"), until: "PONG") }
 
     package func meet(_ servers: [Int], with other: Int) -> [String] {
         let clusterPort = model.kubernetes?.login.clusterPort.map { " \($0)" } ?? ""
@@ -42,7 +40,7 @@ extension ServerShell {
 
     /// CLUSTER REPLICATE is refused until the handshake of a CLUSTER MEET has finished.
     package func replicateOnceMet(_ server: Int, master: Int) -> String {
-        retrying(redis(server, "CLUSTER REPLICATE \(id(of: master))"), until: "OK")
+        "sleep 3; \(redis(server, "CLUSTER REPLICATE \(id(of: master))"))"
     }
 
     /// Points each of these servers at its master's present address, if it is a replica whose link is down.

@@ -129,6 +129,40 @@ import Testing
         #expect(commands(steps.last).contains("CLUSTER FORGET \(Outage.id(2))"))
     }
 
+    /// The logs are all that there is. The master kv-1 restarts without its files, and kv-4 was its replica.
+    @Test(arguments: [false, true]) func aReplicaThatHasCopiedTheEmptyServerHasNoKeys(hasCopied: Bool) throws {
+        let folder = try ScratchModel()
+        func write(_ server: Int, _ lines: [(role: String, second: Int, text: String)]) throws {
+            let text: [String] = lines.map { "1:\($0.role) 01 Jan 2027 12:00:\($0.second).000 * \($0.text)\n" }
+            try folder.write(text.joined(), to: "kv-\(server).log")
+        }
+        let ok: String = "Cluster state changed: ok"
+        for master in [0, 2] { try write(master, [("M", 10, ok), ("M", 40, "Cluster state changed: fail")]) }
+        try write(
+            1,
+            [
+                ("M", 10, ok), ("M", 30, "No cluster configuration found, I'm \(Outage.id(6))"),
+                ("M", 30, "Running mode=cluster, port=7001."), ("M", 30, "Ready to accept connections"),
+            ])
+        try write(
+            4,
+            [
+                ("S", 10, ok), ("S", 29, "Connection with master lost."),
+                ("S", 31, "Connecting to MASTER 10.1.0.2:7001"),
+                (
+                    "S", 32,
+                    hasCopied
+                        ? "MASTER <-> REPLICA sync: Finished with success"
+                        : "Error condition on socket for SYNC: No route to host"
+                ),
+            ])
+        let answer = try Tool.run(["replay", folder.path, "-o", "json"]).object()
+        let repair = (answer["logs"] as? [String: Any])?["repair"] as? [String: Any]
+        let steps = try #require(repair?["steps"] as? [[String: Any]])
+        #expect(actions(steps).starts(with: ["takeover", "join"]) && steps[0]["losesKeys"] as? Bool == hasCopied)
+        #expect(commands(steps[1]).hasPrefix("redis-cli -h ADDRESS-OF-KV-1 -p 7001 CLUSTER MEET"))
+    }
+
     @Test func aWorkerIsUncordonedForItsPendingPods() throws {
         let steps = try Outage(cordoned: "w1", pending: [1, 3], failed: [1, 3]).steps()
         #expect(steps.map(commands) == ["kubectl uncordon w1"])

@@ -6,10 +6,16 @@ package struct ServerEnding {
     package let id: String?
     /// The last node ID that it had before that one.
     package let formerID: String?
-    /// `IP:PORT`, if it has logged both.
-    package let address: String?
+    /// The address and the port that it has logged for itself.
+    package let ip: String?
+    package let port: String?
     package let role: LogLine.Role?
-    /// When it last won an election or took over, in ms since 1970.
+    /// When it got a new node ID, and its role until then. Times are in ms since 1970.
+    package let renamedAt: Int?
+    package let formerRole: LogLine.Role?
+    /// When it last finished a sync as a replica.
+    package let syncedAt: Int?
+    /// When it last won an election or took over.
     package let promotedAt: Int?
     /// The server that it last tried to replicate.
     package let master: Identity?
@@ -38,12 +44,14 @@ extension ClusterLogs {
             if case .joined = state.membership { isAlone = false }
             var isLinkFailing: Bool = state.openDial != nil
             if case .failing = state.link { isLinkFailing = true }
-            let ip: String? = log.entries[...].last(.ownAddress)?.message.value
-            let port: String? = log.entries[...].last(.port)?.message.value
+            let renamedAt: Int? = identities.last { $0.kind == .newID }?.time
             return ServerEnding(
                 name: log.name, id: id, formerID: identities.last { $0.message.node != id }?.message.node,
-                address: ip.flatMap { ip in port.map { "\(ip):\($0)" } }, role: state.role,
- promotedAt: log.entries[...].last(.electionWon, .takenOver)?.time,
+                ip: log.entries[...].last(.ownAddress)?.message.value,
+                port: log.entries[...].last(.port)?.message.value,
+                role: state.role, renamedAt: renamedAt, formerRole: renamedAt.flatMap(log.role(before:)),
+                syncedAt: log.entries[...].last(.synchronised)?.time,
+                promotedAt: log.entries[...].last(.electionWon, .takenOver)?.time,
                 master: state.masterAddress.map { identity(at: $0, log.lastTime) },
                 isLinkFailing: isLinkFailing && state.role == .replica, isAlone: isAlone, hasData: hasData)
         }

@@ -34,6 +34,15 @@ package struct Damage: Sendable {
         self.recreate = recreate
         isObserved = true
     }
+
+    /// The model whose servers have `names`, in place of their addresses.
+    var namedModel: SystemModel {
+        guard case .processes(var processes) = model.deployment else { return model }
+        var named: SystemModel = model
+        processes.names = names
+        named.deployment = .processes(processes)
+        return named
+    }
 }
 
 /// The steps that repair a damaged cluster, and their simulated result. Times are in ns.

@@ -52,6 +52,7 @@ struct RepairRun {
     mutating func repair() {
         for _ in 0..<3 where !control.simulation.isAbandoned {
             let stepsBefore: Int = steps.count
+            reopenSlots()
             if promotesFirst {
                 reconnect()
                 promoteReplicas()

@@ -67,6 +67,9 @@ package struct RepairSearch: Sendable {
         if abs(one.outcome.writesLost - other.outcome.writesLost) > noise {
             return one.outcome.writesLost < other.outcome.writesLost
         }
+        // A server without Kubernetes may be impossible to start, so the commands should not wait for it.
+        let startFirst: [Bool] = [one, other].map { if case .start? = $0.steps.first?.action { true } else { false } }
+        if startFirst[0] != startFirst[1] { return startFirst[1] }
         let areSafe: [Bool] = [one, other].map { $0.steps.allSatisfy { $0.loss == .none } }
         return areSafe[0] != areSafe[1] ? areSafe[0] : one.delay < other.delay
     }
@@ -144,7 +147,7 @@ package struct RepairSearch: Sendable {
             steps[index].loss = [.keys, .writes].first(where: losses.contains) ?? .none
         }
         let absences: [Absence] = result.outcome.absences.filter { $0.outlook != .returning && $0.reason != .notMember }
-        let cause: String? = CauseReader(damage.model).cause(of: absences, in: result.outcome)?.text
+        let cause: String? = CauseReader(damage.namedModel).cause(of: absences, in: result.outcome)?.text
         let hasOtherVictims: Bool = results.contains { $0.outcome.victims != result.outcome.victims }
         let restsOnRoles: Bool = steps.contains { $0.action.dependsOnRoles }
         return RepairPlan(

@@ -60,6 +60,9 @@ struct LogReport {
         if let end = EndState(logs, finder.finalStates, loaded, model: cluster.model) {
             summary.finalStates = summary.finalStates.map(end.completing)
             summary.repair = end.damage.flatMap(repair).map(RepairAdvice.init)
+            if summary.repair != nil, end.assumesServers {
+                summary.notes.append("The repair assumes that the servers without a log are well.")
+            }
         }
         if let index = worst.first, let loaded, let input = request.cluster, cluster.nodeTimeout != nil {
             summary.advise(

@@ -37,6 +37,15 @@ struct EndServer {
     var losesVolume: Bool = false
     var presence: Presence = .running
 
+    /// The input has no trace of it, but a cluster has at least three masters.
+    var isAssumed: Bool = false
+
+    /// The address for commands, with a placeholder for an unknown host.
+    func endpoint(defaultPort: Int) -> String {
+        let host: String = "ADDRESS-OF-" + name.uppercased().split(separator: " ").suffix(2).joined(separator: "-")
+        return address ?? "\(host):\(log?.port ?? "\(defaultPort)")"
+    }
+
     var isUp: Bool { presence == .running }
 
     /// Nothing in the input shows that it runs.
@@ -47,7 +56,9 @@ extension EndServer {
     /// The model's pods, or else the servers that have a log.
     static func all(in logs: ClusterLogs, _ states: [FinalState], _ loaded: LoadedModel?) -> [EndServer] {
         let endings: [ServerEnding] = logs.endings
-        var servers: [EndServer] = endings.map { EndServer(name: $0.name, address: $0.address, log: $0) }
+        var servers: [EndServer] = endings.map { log in
+            EndServer(name: log.name, address: log.ip.flatMap { ip in log.port.map { "\(ip):\($0)" } }, log: log)
+        }
         if let deployment = loaded?.model.kubernetes,
             endings.contains(where: { deployment.roster.names.contains($0.name) })
         {

@@ -138,7 +138,7 @@ struct EndShards {
         }
         for node in nodes {
             guard let server = holders[node.id] else { continue }
-            if !isComplete, servers[server].presence != .newID || node.id.text == servers[server].log?.formerID {
+            if !isComplete, servers[server].presence != .newID {
                 servers[server].address = node.endpoint
             }
             if node.isLost, servers[server].isUnseen || mayHang(server) { markSilent(server) }
@@ -175,7 +175,10 @@ struct EndShards {
         let isDown: Bool = servers.contains { $0.condition == .clusterDown }
         let candidates: [Int] = servers.indices.filter { !isInShard($0) && servers[$0].log?.role != .replica }
         let healthy: [Int] = candidates.filter { servers[$0].isUp }
-        for server in (isDown ? candidates.filter { !servers[$0].isUp } : []) + healthy where shards.count < expected {
+        let missing: [Int] = candidates.filter {
+            !servers[$0].isUp && (isDown || (servers[$0].presence == .newID && servers[$0].log?.formerRole == .master))
+        }
+        for server in missing + healthy where shards.count < expected {
             shards.append(Shard(master: server))
         }
         // Without a quorum, nobody flags a master that hangs.
@@ -184,7 +187,7 @@ struct EndShards {
         }
         while shards.count < expected, !isComplete {
             shards.append(Shard(master: servers.count))
-            servers.append(EndServer(name: "master \(shards.count)"))
+            servers.append(EndServer(name: "master \(shards.count)", isAssumed: true))
         }
     }
 
@@ -196,6 +199,11 @@ struct EndShards {
                     || (identity?.address != nil && servers[server].address == identity?.address))
         }
         let missesMaster: Bool = servers[replica].log?.isLinkFailing == true || servers[replica].condition == .noMaster
+        if master == nil, shards.count < expected {
+            master = servers.indices.first {
+                servers[$0].presence == .newID && servers[$0].log?.formerRole == .master && !isInShard($0)
+            }
+        }
         if master == nil, missesMaster, shards.count < expected {
             master = servers.indices.first { !servers[$0].isUp && !isInShard($0) && servers[$0].log?.role != .replica }
             if master == nil, !isComplete {
@@ -204,7 +212,10 @@ struct EndShards {
             }
         }
         guard let master else { return }
-        if !isComplete, servers[master].address == nil { servers[master].address = identity?.address }
+        // A server with a new ID may have moved, and another may have its old address.
+        if !isComplete, servers[master].address == nil, servers[master].presence != .newID {
+            servers[master].address = identity?.address
+        }
         if let shard = shards.firstIndex(where: { $0.master == master || $0.replicas.contains(master) }) {
             shards[shard].replicas.append(replica)
         } else {

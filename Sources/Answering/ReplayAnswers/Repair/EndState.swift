@@ -46,6 +46,8 @@ struct EndState {
     var damage: Damage? {
         let changes: Changes = changes
         guard changes != Changes(hasPods: changes.hasPods) else { return nil }
+        // A new server must not be told to follow a master that may not exist.
+        if servers.contains(where: \.isAssumed), servers.contains(where: { $0.presence == .newID }) { return nil }
         var damage = Damage(to: healthyModel, by: changes.apply)
         damage.firstIDs = memberIDs
         damage.names = servers.map(\.name)
@@ -55,6 +57,9 @@ struct EndState {
 
     /// Nil unless the logs are those of the model's pods.
     private var kubernetes: KubernetesDeployment? { servers[0].pod == nil ? nil : base.kubernetes }
+
+    /// Some server is taken to be well, although nothing in the input shows that.
+    var assumesServers: Bool { !knowsSlots && servers.contains { $0.isUp && $0.isUnseen } }
 
     private var knowsSlots: Bool { slots.allSatisfy { !$0.isEmpty } }
 
@@ -77,7 +82,8 @@ struct EndState {
         } else {
             var processes = ProcessDeployment(
                 hosts: servers.indices.map { "host-\($0)" }, placement: Array(servers.indices), storage: .local)
-            processes.names = servers.map { $0.address ?? $0.name }
+            let port: Int = servers.compactMap { $0.log?.port.flatMap { Int($0) } }.first ?? base.conf.port
+            processes.names = servers.map { $0.endpoint(defaultPort: port) }
             model.deployment = .processes(processes)
         }
         return model
@@ -155,7 +161,11 @@ struct EndState {
         guard let master = shape.master(of: p) else { return }
         if !servers[master].isUp {
             changes.orphans.append(p)
-            if server.hasData == false { changes.emptyOrphans.append(p) }
+            // It has called its master's address, and has copied the empty server there.
+            let hasCopiedIt: Bool =
+                servers[master].presence == .newID && servers[master].hasData != true
+                && server.log?.syncedAt ?? .min > servers[master].log?.renamedAt ?? .max
+            if server.hasData == false || hasCopiedIt { changes.emptyOrphans.append(p) }
         } else if server.isUnseen, servers[master].condition == .tooFewReplicas {
             changes.silent.append(p)
         } else if server.condition == .masterUnreachable, !hasOldAddresses,
@@ -194,17 +204,18 @@ struct EndState {
                 control.perform(.crashNode(.union(lostWorkers.map(Target.node)), duration: nil))
                 control.advance(seconds: Self.timeToNotReady)
             }
-            control.perform(.loseVolume(target(withoutFiles), restartAfter: 0))
+            withoutFiles.forEach(control.replaceVolume)
             withoutNodesConf.forEach(control.loseNodesConf)
-            control.perform(.kill(target(withoutNodesConf), restartAfter: hasPods ? nil : 0, newAddress: false))
+            // At new addresses, they are not copied by their old replicas.
+            let renamed: [Int] = withoutFiles + withoutNodesConf
             if hasPods {
                 // The input does not show that an evicted server has saved its data.
                 control.perform(.kill(target(evicted), restartAfter: nil, newAddress: false))
-                control.perform(.deletePod(target(evicted + withoutFiles + moved), graceSeconds: nil))
+                control.perform(.deletePod(target(evicted + renamed + moved), graceSeconds: nil))
                 control.perform(.freeze(target(silent), duration: nil))
                 control.perform(.crashLoop(target(broken)))
             } else {
-                control.perform(.kill(target(moved), restartAfter: 1, newAddress: true))
+                control.perform(.kill(target(renamed + moved), restartAfter: 1, newAddress: true))
                 control.perform(.kill(target(silent), restartAfter: nil, newAddress: false))
                 control.perform(.freeze(target(broken), duration: nil))
             }

@@ -104,7 +104,7 @@ struct IncidentAnswer {
     }
 
     private var repairs: [AnswerNote] {
-        let restore: String? = headlineLoss.map { _ in "Restore that data if you need it." }
+        let restore: String? = headlineLoss.map { _ in "Restore the data that the incident has lost, if you need it." }
         let reading: String? = warnings.isEmpty ? nil : "Read the unknown warnings. Their text may hold secrets."
         let inquiry: String? = troubles.isEmpty || worst?.cause == "crash" ? worst?.nextStep?.capitalizedFirst : nil
         let causes: [AnswerNote] = troubles.map(\.repair).notes(.now)

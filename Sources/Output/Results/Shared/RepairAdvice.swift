@@ -68,7 +68,8 @@ extension RepairAdvice {
                 + step.commands.dropFirst().map { AnswerNote(.now, "", command: $0) }
         }
         let example: String? = isExample ? "The names are an example: in an outage, replay finds them." : nil
-        return [lastResort].notes(.now) + numbered + [sentences(result, safety, earlierLoss, doubt, rest, example)].notes(.now)
+        return [lastResort].notes(.now) + numbered
+            + [sentences(result, safety, earlierLoss, doubt, rest, example)].notes(.now)
     }
 
     /// The same without commands, for an answer that compares several events or clusters.
@@ -96,14 +97,16 @@ extension RepairAdvice {
     }
 
     private var result: String? {
-        guard let downtime, stopsWrites || downtime >= 1000 else { return nil }
+        guard let downtime, stopsWrites || downtime >= 1000 else {
+            return remains == nil ? "Every server is then back in service." : nil
+        }
         return stopsWrites
             ? "Writes resume after \(EventEffect.time(downtime))." : "Writes stop for \(EventEffect.time(downtime))."
     }
 
     private var safety: String? {
         let safe: Int = steps.count { !$0.canLoseWrites }
-        if safe == steps.count { return safe == 1 ? "It loses no writes." : "No step loses writes." }
+        if safe == steps.count { return "No step loses writes." }
         return safe > 0 ? "No other step loses writes." : nil
     }
 
