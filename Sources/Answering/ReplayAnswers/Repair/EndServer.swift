@@ -42,7 +42,9 @@ struct EndServer {
 
     /// The address for commands, with a placeholder for an unknown host.
     func endpoint(defaultPort: Int) -> String {
-        let host: String = "ADDRESS-OF-" + name.uppercased().split(separator: " ").suffix(2).joined(separator: "-")
+        // A long name is a phrase that ends with the name of a file.
+        let words: [Substring] = name.uppercased().split(separator: " ")
+        let host: String = "ADDRESS-OF-" + words.suffix(words.count > 2 ? 1 : 2).joined(separator: "-")
         return address ?? "\(host):\(log?.port ?? "\(defaultPort)")"
     }
 
