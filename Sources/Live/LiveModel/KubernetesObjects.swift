@@ -26,11 +26,6 @@ package struct KubernetesObjects: Sendable {
     static let clusterKinds = ["nodes", "namespaces", "persistentvolumes", "storageclasses.storage.k8s.io"]
     /// The second kind exists only if its controller is installed.
     static let autoscalerKinds = ["horizontalpodautoscalers.autoscaling", "verticalpodautoscalers.autoscaling.k8s.io"]
-    /// Tells the model that the namespace may have NetworkPolicies. `kubectl rehearse` writes the same object.
-    private static let unlistedPolicies: JSONObject = [
-        "apiVersion": .text("kubectl.rehearse/v1"), "kind": .text("UnlistedObjects"),
-        "metadata": JSONValue(fields: ["name": .text("networkpolicies")]),
-    ]
     private static let timeout = Duration.seconds(60)
 
     /// - Parameters:
@@ -76,10 +71,20 @@ package struct KubernetesObjects: Sendable {
         // forecast is merely more cautious.
         let component = "app.kubernetes.io/component=\(FailbackJob.component)"
         items += (try? list(["cronjobs.batch"], namespaceOption + ["--selector", component])) ?? []
-        items += (try? list(["networkpolicies.networking.k8s.io"], namespaceOption)) ?? [unlistedPolicies]
-        for kind in autoscalerKinds { items += (try? list([kind], namespaceOption)) ?? [] }
+        items += (try? list(["networkpolicies.networking.k8s.io"], namespaceOption)) ?? [unlisted("networkpolicies")]
+        for kind in autoscalerKinds {
+            do throws(Kubectl.Failure) { items += try list([kind], namespaceOption) } catch {
+                if error.phrase.lowercased().contains("forbidden") { items.append(unlisted(kind)) }
+            }
+        }
         add(clusterKinds, [])
         return KubernetesObjects(items, selected: Set(servers.map(\.name)), problems: problems)
+    }
+
+    /// Tells the model that the namespace may have objects of a kind. `kubectl rehearse` writes the same object.
+    private static func unlisted(_ kind: String) -> JSONObject {
+        let metadata = JSONValue(fields: ["name": .text(String(kind.prefix { $0 != "." }))])
+        return ["apiVersion": .text("kubectl.rehearse/v1"), "kind": .text("UnlistedObjects"), "metadata": metadata]
     }
 
     init(_ items: [JSONObject], selected: Set<String>, problems: [String] = []) {

@@ -51,7 +51,6 @@ enum MainHelp {
         On a running cluster, omit CLUSTER: kubectl rehearse [COMMAND] -n NAMESPACE
         CLUSTER is your manifests, a chart, a kustomization, or a dump with its roles:
         \(dump)
-
         Example:  rehearse models/two-nodes-six-pods --report cluster.html
         More:     rehearse help overview, rehearse help commands, rehearse man
         """

@@ -41,7 +41,7 @@ package struct SelectingObjects {
         // Open connections outlive a new policy, so a running cluster does not prove that a restarted pod can connect.
         for object in objects where object.key.kind == "UnlistedObjects" {
             notes.doubt(
-                object.key.name, "kubectl may not list them, and one may block a restarted pod",
+                object.key.name, "kubectl may not list them, and one may affect a restarted pod",
                 of: object.key.name, at: object.node.location, affecting: .restarts)
         }
         warnOfIdleSelectors(objects)

@@ -59,10 +59,10 @@ struct TerminalTests {
         let lines = help.split(separator: "\n", omittingEmptySubsequences: false)
         #expect(lines.count <= 24 && lines.allSatisfy { $0.count <= 80 })
         let guide = try MarkdownFile.at("docs/your-cluster.md")
-        let commands = guide.code.filter { $0.contains("nodes.txt") || $0.contains("> cluster.yaml") }
-        #expect(commands.count == 3)
+        let commands = guide.code.filter { $0.contains(/nodes\.txt|> cluster\.yaml|for pod in/) }
+        #expect(commands.count == 4)
         for command in commands {
-            let general: String = command.replacing("shop", with: "NAMESPACE").replacing("cache-0", with: "POD")
+            let general: String = command.replacing("shop", with: "NAMESPACE").replacing(/\$\(.*\)/, with: "PODS")
             #expect(help.replacing(/\\\n +/, with: "").contains(general), "\(command)")
         }
     }
