@@ -100,7 +100,7 @@ struct SimulatedRecorder {
         switch watch.answers.last(where: { $0.process == observer && $0.time <= time })?.kind {
         case nil, .answers: .answers
         case .refuses: .refused
-        case .silent: .timeout
+        case .silent, .saving: .timeout
         case .loading: .loading
         }
     }
