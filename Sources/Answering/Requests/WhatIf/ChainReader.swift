@@ -254,20 +254,7 @@ package struct ChainReader {
             assume("\(event.name) hits \(Phrase.list(names))\(remark)", isRoutine: true)
         }
         if let explanation = event.derived?.explanation { assume(explanation, isRoutine: event.derived != .loseVolume) }
-        if case .stallDisk? = template.timeline.first?.action {
-            let conf: RedisConf = loaded.model.conf
-            let isSynced: Bool = conf.appendOnly && conf.appendFsync != .no
-            assume(
-                isSynced ? "writes wait for the AOF's fsync" : "no AOF is synced, so writes need no disk")
-        }
-        if template.timeline.first?.action.childKind != nil {
-            let load: ShardLoad = loaded.model.load(ofShard: 0)
-            if load.snapshotBytes == 0 {
-                assume("there is no data to save: add data=SIZE writes=RATE")
-            } else if !load.children.isLimitedByDisk {
-                assume("the disk keeps up with the child (disk-bandwidth=20MB/s tries a slow one)")
-            }
-        }
+        for clause in template.timeline.first?.action.storageAssumptions(in: loaded.model) ?? [] { assume(clause) }
         let defaults: [String] = template.parameters.filter { parameter in
             ["loss", "down", "up", "from", "to", "by", "servers"].contains(parameter.name)
                 && event[parameter.name] == nil

@@ -9,6 +9,7 @@ package import Results
 import Statistics
 import Studies
 import Survival
+import SystemModel
 import Wording
 
 /// The result of `FixChooser` for one question, and its description.
@@ -55,7 +56,12 @@ package struct ChosenFix {
     private var reasonForNone: String {
         if event.diagnosis.kind == .unfinished { return "No fix was sought, because the runs did not finish." }
         guard event.needsFix else {
-            if event.result.failureIfFull != nil {
+            let model: SystemModel = event.state.model
+            let forks: Bool = event.result.faults[0].steps(in: model).contains { $0.action.childKind != nil }
+            if forks, event.result.verdict.needs.contains(.capacity) {
+                return "Whether the event needs a fix depends on limits that are undecided: see rehearse capacity."
+            }
+            if event.result.failureIfFull != nil || (forks && model.workload?.isSizeKnown != true) {
                 return "Whether the event needs a fix depends on the data: add --set data=SIZE."
             }
             if event.result.verdict.needs.contains(where: { $0 == .notUnderstood || $0 == .configuration }) {
