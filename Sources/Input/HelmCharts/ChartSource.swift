@@ -133,6 +133,12 @@ package struct ChartSource: Sendable {
         let placement: [String] = namespace.map { ["--namespace=\($0)"] } ?? []
         let arguments: [String] = ["template"] + target.options + options + ["--skip-tests"] + placement
         let names: [String] = ["--"] + [release, copy ?? chart].compactMap(\.self)
+        // Some charts refuse an upgrade unless they can look up their password.
+        if let release, target.releases.contains(release), !options.contains("--is-upgrade"),
+            case .output(let text) = try template(values, of: copy, options: options + ["--is-upgrade"])
+        {
+            return .output(text)
+        }
         let answer: Helm.Answer = try Helm.run(arguments + names, values: values)
         // Helm wants the network only for the schemas that a chart refers to.
         guard case .failure(let message) = answer, Renderer.wantedNetwork(message) else { return answer }
@@ -164,9 +170,8 @@ package struct ChartSource: Sendable {
         return error(
             "helm template failed",
             ProgramMessage.knownWords(of: message, files: files + values.compactMap(\.source), prose: prose),
-            instead: needsValue
-                ? "pass the values that it asks for with -f FILE; any password will do"
-                : "run \(command) for the whole message, which may show secrets")
+            instead: (needsValue ? "pass any values that it asks for with -f FILE (any password will do); " : "")
+                + "run \(command) for the whole message, which may show secrets")
     }
 
     /// The `helm template` command for the user.

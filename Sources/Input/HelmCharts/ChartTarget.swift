@@ -7,6 +7,8 @@ package import SavedText
 package struct ChartTarget: Sendable {
     /// As the newest Node reports it, such as v1.34.3-gke.100, unless the user states one.
     private(set) var version: String?
+    /// The Helm releases that are installed, for which a rendering is an upgrade.
+    private(set) var releases: Set<String> = []
     private var isOpenShift: Bool = false
 
     /// The APIs that every cluster serves, with their first and last minor version.
@@ -49,6 +51,8 @@ package struct ChartTarget: Sendable {
             let objects: [ListedObject] = ListedObject.all(in: directory.manifests)
             reported += objects.compactMap { $0.node["status"]?["nodeInfo"]?["kubeletVersion"]?.text }
             stated += [directory.environment?["spec"]?["kubernetes"]?["version"]?.text].compactMap(\.self)
+            let annotations: [YAMLNode] = objects.filter(\.isLive).compactMap { $0.node["metadata"]?["annotations"] }
+            releases.formUnion(annotations.compactMap { $0["meta.helm.sh/release-name"]?.text })
             isOpenShift = isOpenShift || objects.contains(where: \.isFromOpenShift)
         }
         stated += overrides.compactMap { $0.firstMatch(of: /kubernetes\.version=(.*)/).map { String($0.1) } }

@@ -18,6 +18,11 @@ struct InstallProbes {
         let range: Range<String.Index>
     }
 
+    private enum Name: String {
+        case release = ".Release.Name"
+        case namespace = ".Release.Namespace"
+    }
+
     private let source: ChartSource
     private let files: ChartFiles
     private let values: [Helm.Values]
@@ -25,6 +30,10 @@ struct InstallProbes {
 
     /// With more calls of `lookup` than this, each is tried only alone and with all others.
     private static let combinedLookups: Int = 3
+    /// The most APIs, and the most names, that are tried one by one.
+    private static let singleTrials: Int = 8
+    /// The value of every key of a Secret that is found, and its base64.
+    private static let keptValue: (text: String, encoded: String) = ("kept-password-0", "a2VwdC1wYXNzd29yZC0w")
 
     init(_ source: ChartSource, rendered: String) throws {
         self.source = source
@@ -61,10 +70,10 @@ struct InstallProbes {
                 "chart/crds", "the chart has objects in crds/; pass the output of \(source.command) --include-crds", nil
             )
         }
-        if source.release == nil, let site = comparison(of: ".Release.Name") {
+        if source.release == nil, let site = try dependence(on: .release) {
             add("release", "the chart's objects depend on the release's name; state it with --release", site)
         }
-        if source.namespace == nil, let site = comparison(of: ".Release.Namespace") {
+        if source.namespace == nil, let site = try dependence(on: .namespace) {
             add("namespace", "the chart's objects depend on the namespace; state it with -n", site)
         }
         return gaps
@@ -79,7 +88,7 @@ struct InstallProbes {
     // MARK: Unknowns
 
     /// Offline, `lookup` finds nothing. Its stand-in here is `true`, which fails as soon as a template looks into it.
-    /// Charts look up Secrets to keep their passwords, so a Secret counts only if it adds or removes an object.
+    /// Charts look up Secrets to keep their passwords, so a Secret counts only if it has another effect.
     private func decisiveLookup() throws -> Site? {
         let calls: [Site] = sites(of: "lookup").filter(Self.isCall)
         func isOfSecret(_ site: Site) -> Bool {
@@ -90,24 +99,61 @@ struct InstallProbes {
         var groups: [[Site]] = others.map { [$0] } + (others.count > 1 ? [others] : [])
         if others.count == Self.combinedLookups { groups += [[0, 1], [0, 2], [1, 2]].map { $0.map { others[$0] } } }
         for group in groups where try changesObjects(replacing: group, by: "or true") != false { return group[0] }
+        if let first = others.first, !optionalAPIs.isEmpty,
+            try changesObjects(replacing: others, by: "or true", options: [Self.option(adding: optionalAPIs)]) != false
+        {
+            return first
+        }
         let secrets: [Site] = calls.filter { isOfSecret($0) && isInChart($0) }
-        guard !secrets.isEmpty,
-            let found = try fields(replacing: secrets, by: #"or (dict "data" (dict) "metadata" (dict))"#)
-        else { return nil }
-        let changed: Set<ObjectKey> = Set(found.keys).symmetricDifference(Self.fields(of: rendered).keys)
-        return changed.contains { $0.kind != "Secret" } ? secrets[0] : nil
+        return try !secrets.isEmpty && dependsOnSecrets(secrets) ? secrets[0] : nil
     }
+
+    /// The Secret that is found has every key that the templates name.
+    private func dependsOnSecrets(_ calls: [Site]) throws -> Bool {
+        func found(_ data: String) throws -> Fields? {
+            try fields(replacing: calls, by: "or (dict \"data\" (dict \(data)) \"metadata\" (dict))")?
+                .filter { $0.key.kind != "Secret" }
+        }
+        let keys: [Substring] = templates.flatMap { template in
+            template.text.matches(of: /"([\w.-]{1,40})"|\.data\.(\w+)/).compactMap { $0.1 ?? $0.2 }
+        }
+        let own: Fields = Self.fields(of: rendered).filter { $0.key.kind != "Secret" }
+        let data: String = Set(keys).sorted().map { "\"\($0)\" \"\(Self.keptValue.encoded)\"" }.joined(separator: " ")
+        guard let changed = try found(data) else { return try found("").map { Set($0.keys) != Set(own.keys) } ?? false }
+        return try differ(own, changed) { [Self.keptValue.text, Self.keptValue.encoded].contains(where: $0.contains) }
+    }
+
+    private var templates: [SourceFile] { files.texts.filter { ("/" + $0.path).contains("/templates/") } }
+
+    /// The APIs of add-ons that the chart names.
+    private var optionalAPIs: [String] {
+        guard !sites(of: "APIVersions").isEmpty else { return [] }
+        let names: [String] = sites(of: "/v").flatMap { site -> [String] in
+            Self.line(of: site).matches(of: /["' ]([a-z0-9.-]+\/v\d\w*(?:\/\w+)?)/).map { String($0.1) }
+        }
+        return Set(names.filter(ChartTarget.isOptional)).sorted()
+    }
+
+    private static func option(adding apis: [String]) -> String { "--api-versions=" + apis.joined(separator: ",") }
 
     /// Offline, Helm knows no API of an add-on, but all that Kubernetes has ever had.
     private func dependsOnAPIs() throws -> Bool {
         let checks: [Site] = sites(of: "APIVersions.Has")
-        guard !sites(of: "APIVersions").isEmpty else { return false }
-        let names: [String] = sites(of: "/v").flatMap { site -> [String] in
-            Self.line(of: site).matches(of: /["' ]([a-z0-9.-]+\/v\d\w*(?:\/\w+)?)/).map { String($0.1) }
+        let optional: [String] = optionalAPIs
+        let checked: [String] = optional.filter { api in checks.contains { Self.line(of: $0).contains(api + "\"") } }
+        let singles: [[String]] = checked.count > 1 ? checked.prefix(Self.singleTrials).map { [$0] } : []
+        for apis in [optional] + singles where !apis.isEmpty {
+            if try changesObjects(options: [Self.option(adding: apis)]) == true { return true }
         }
-        let optional: [String] = Set(names.filter(ChartTarget.isOptional)).sorted()
-        if !optional.isEmpty, try changesObjects(options: ["--api-versions=" + optional.joined(separator: ",")]) == true
-        {
+        let computed: [Site] = checks.filter(isInChart).compactMap { site in
+            guard site.file.text[site.range.upperBound...].prefixMatch(of: /\s+\(/) != nil else { return nil }
+            let receiver = site.file.text[..<site.range.lowerBound].reversed().prefix {
+                $0.isLetter || "$._".contains($0)
+            }
+            let start: String.Index = site.file.text.index(site.range.lowerBound, offsetBy: -receiver.count)
+            return Site(file: site.file, range: start..<site.range.upperBound)
+        }
+        if !computed.isEmpty, try changesObjects(replacing: computed, by: "or true") == true {
             return true
         }
         let served: [String] = source.target.apis
@@ -118,6 +164,62 @@ struct InstallProbes {
             return Site(file: site.file, range: name.startIndex..<name.endIndex)
         }
         return try !removed.isEmpty && changesObjects(replacing: removed, by: "absent/v1") == true
+    }
+
+    /// A comparison through which a guessed name decides the objects. If the name reaches it through a variable or a
+    /// helper, the chart is rendered under each name that the comparison states.
+    private func dependence(on name: Name) throws -> Site? {
+        if let site = comparison(of: name.rawValue) { return site }
+        let neutral: String = "unnamed"
+        func text(under value: String) throws -> String? {
+            var named: ChartSource = source
+            if name == .release { named.release = value } else { named.namespace = value }
+            guard case .output(let text) = try named.template(values) else { return nil }
+            return text
+        }
+        let candidates: [(name: String, site: Site)] = comparedNames(with: name)
+        guard !candidates.isEmpty, let base = try text(under: neutral) else { return nil }
+        let repeated: String = try text(under: neutral) ?? base
+        return try candidates.prefix(Self.singleTrials).first { candidate in
+            func renamed(_ text: String) -> Fields { Self.fields(of: text.replacing(neutral, with: candidate.name)) }
+            guard let named = try text(under: candidate.name) else { return false }
+            return try differ(renamed(base), Self.fields(of: named), renamed(repeated))
+        }?.site
+    }
+
+    /// The literals in comparisons that may see a name, and their parts before each hyphen.
+    private func comparedNames(with name: Name) -> [(name: String, site: Site)] {
+        func mentions(_ text: Substring, _ word: String) -> Bool {
+            TextBytes.has(word, in: String(text))
+                && text.ranges(of: word).contains { text[$0.upperBound...].first?.isLetter != true }
+        }
+        let helpers: [(name: String, body: Substring)] = templates.flatMap { template in
+            template.text.split(separator: "define \"").dropFirst().map { ("\"\($0.prefix { $0 != "\"" })\"", $0) }
+        }
+        var carriers: [String] = [name.rawValue]
+        while let next = helpers.first(where: { helper in
+            !carriers.contains(helper.name) && carriers.contains { mentions(helper.body, $0) }
+        }) {
+            carriers.append(next.name)
+        }
+        var found: [(name: String, site: Site)] = []
+        for template in templates where carriers.contains(where: { TextBytes.has($0, in: template.text) }) {
+            var visible: [String] = carriers
+            for action in template.text.matches(of: /\{\{([^}]*)\}\}/) {
+                guard visible.contains(where: { mentions(action.1, $0) }) else { continue }
+                if let variable = action.1.firstMatch(of: /(\$\w+)\s*:?=/)?.1 { visible.append(String(variable)) }
+                guard action.1.contains(/\b(eq|ne|has|hasPrefix|hasSuffix|contains|regexMatch)\s/) else { continue }
+                // The name and the arguments of a helper are not compared.
+                let operands: Substring = action.1.replacing(/(include|template) "[^"]*"|\(dict [^()]*\)/, with: "")
+                for literal in operands.matches(of: /"\^?-?([a-z0-9][a-z0-9-]*)\$?"/) {
+                    let parts: [Substring] = literal.1.split(separator: "-")
+                    let names: [String] = parts.indices.map { parts[...$0].joined(separator: "-") }
+                    let site = Site(file: template, range: action.range)
+                    found += names.filter { name in !found.contains { $0.name == name } }.map { ($0, site) }
+                }
+            }
+        }
+        return found
     }
 
     /// A template that compares the release's name or namespace with something, or uses it as a key. The usual helper
@@ -180,15 +282,27 @@ struct InstallProbes {
         -> Bool?
     {
         guard let changed = try fields(replacing: sites, by: text, options: options) else { return nil }
-        let own: Fields = Self.fields(of: rendered)
-        if changed == own { return false }
-        // A second rendering reveals the random values.
-        guard Set(changed.keys) == Set(own.keys), let again = try fields() else { return true }
-        return own.contains { key, fields in
-            Set(fields.keys).union(changed[key, default: [:]].keys).contains { path in
-                changed[key]?[path] != fields[path] && again[key]?[path] == fields[path]
-            }
+        return try differ(Self.fields(of: rendered), changed)
+    }
+
+    /// Random values and checksums don't count.
+    ///
+    /// - Parameters:
+    ///   - repeated: a second rendering like the first, which reveals the random values. Nil makes one if needed.
+    ///   - isExpected: whether a changed value is harmless.
+    private func differ(
+        _ own: Fields, _ changed: Fields, _ repeated: Fields? = nil, isExpected: (String) -> Bool = { _ in false }
+    ) throws -> Bool {
+        guard Set(changed.keys) == Set(own.keys) else { return true }
+        let differences: [(key: ObjectKey, path: String)] = own.flatMap { key, fields in
+            let other: [String: String] = changed[key, default: [:]]
+            return Set(fields.keys).union(other.keys).filter { path in
+                other[path] != fields[path] && !path.contains("checksum") && !isExpected(other[path] ?? "")
+            }.map { (key, $0) }
         }
+        guard !differences.isEmpty else { return false }
+        guard let again = try repeated ?? fields() else { return true }
+        return differences.contains { again[$0.key]?[$0.path] == own[$0.key]?[$0.path] }
     }
 
     private func fields(replacing sites: [Site] = [], by text: String = "", options: [String] = []) throws -> Fields? {

@@ -15,7 +15,7 @@ package enum ProgramMessage {
             for match in file.text.matches(of: /(?:^|[\s{,])"?([\w.\/-]+)"?:(?=[\s"]|$)/) {
                 known.formUnion(words(in: String(match.1)))
             }
-            for match in file.text.matches(of: /\b(?:name|namespace|kind|apiVersion|path): +"?([\w.\/-]+)/) {
+            for match in file.text.matches(of: /(?m)(?:^[ -]*|[{,] ?)(?:name|namespace|kind|path): +"?([\w.\/-]+)/) {
                 known.formUnion(words(in: String(match.1)))
             }
         }

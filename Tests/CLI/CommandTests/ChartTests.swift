@@ -41,7 +41,7 @@ struct ChartTests {
         let annotated = "metadata: {name: redis, uid: a, annotations: {meta.helm.sh/release-name: carts}}"
         try scratch.write("dump.yaml", ClusterDump().text.replacing("metadata: {name: redis}", with: annotated))
         let result = try run("\"$REHEARSE\" check dump.yaml --chart chart -f <(echo) && cat calls", in: scratch)
-        #expect(result.output.hasSuffix("--skip-tests -- carts chart\n"), "\(result)")
+        #expect(result.output.hasSuffix("--is-upgrade --skip-tests -- carts chart\n"), "\(result)")
     }
 
     @Test("SARIF points at the values, and every result has a location")

@@ -82,6 +82,7 @@ def condition(draw: random.Random, source: Source) -> str:
         "install": (1, ".Release.IsInstall"),
         "namespace": (1, f'eq .Release.Namespace "{draw.choice([source.name, "other"])}"'),
         "release": (1, f'eq .Release.Name "{draw.choice(["shop", "other"])}"'),
+        "full-name": (1, f'eq (printf "%s-stock" .Release.Name) "{draw.choice(["shop", "other"])}-stock"'),
         "removed-api": (1, '.Capabilities.APIVersions.Has "policy/v1beta1"'),
         "add-on": (1, f'.Capabilities.APIVersions.Has "{add_on}"'),
         "lookup": (2, f'lookup "v1" "Namespace" "" "{namespace}"'),
