@@ -106,7 +106,7 @@ package struct RedisCLI: Sendable {
     }
 
     /// Redis 4's client ignores REDISCLI_AUTH, so AUTH is sent on standard input, and `sed 1d` drops its reply.
-    private var sendsAuthOnStdin: Bool { isRedis4 && login.password != nil }
+    var sendsAuthOnStdin: Bool { isRedis4 && login.password != nil }
 
     /// The words after `kubectl exec POD --`, to which the command is appended.
     package func inContainer(for purpose: Purpose = .client) -> String {

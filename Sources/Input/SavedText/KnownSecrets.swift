@@ -53,6 +53,13 @@ package struct KnownSecrets: Sendable {
         ]
     }
 
+    /// A copy without the plain values that the text lacks.
+    package func occurring(in text: String) -> KnownSecrets {
+        var copy: KnownSecrets = self
+        copy.plain = plain.filter { secret in text.ranges(of: secret).contains { Self.isWord($0, of: text) } }
+        return copy
+    }
+
     /// - Parameter isFreeText: false for a name or a label, in which only distinctive values count.
     package func occur(in text: String, isFreeText: Bool = true) -> Bool {
         scrubbed(text, with: "", isFreeText: isFreeText).utf8.count != text.utf8.count

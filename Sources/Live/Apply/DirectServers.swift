@@ -77,7 +77,7 @@ final class DirectServers: ServerConnection {
     }
 
     /// Throws if the password must not go to an address. The servers that are connected already know whether it has
-    /// failed. Without any, the peer must at least answer like Redis.
+    /// failed. They may be missing or lack a quorum, so the peer must also answer like Redis.
     private func checkLogin(at address: ServerAddress) throws(CallFailure) {
         let witnesses: [RedisConnection] = connections.sorted { $0.key < $1.key }.map(\.value)
         let isBarred: Bool = try Self.wait { [options = request.connection] in
@@ -86,8 +86,9 @@ final class DirectServers: ServerConnection {
                 guard let text = try? await witness.send(["CLUSTER", "NODES"]).text else { continue }
                 if let view = try? ClusterView(parsing: text) { views.append(view) }
             }
-            if views.isEmpty { try await RedisConnection.probe(address, options: options) }
-            return FailedAddresses(in: views).contains(address)
+            if FailedAddresses(in: views).contains(address) { return true }
+            try await RedisConnection.probe(address, options: options)
+            return false
         }
         if isBarred { throw CallFailure(FailedAddresses.reason) }
     }

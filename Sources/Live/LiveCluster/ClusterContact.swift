@@ -58,14 +58,20 @@ package struct ClusterContact: Sendable {
                     + "cluster is stale, so the view of \(best.address) is used")
         }
         var view = reconciled.view
+        let barred: FailedAddresses = discovery.barredAddresses
+        let silent: Set<ServerAddress> = options.sendsPasswordByAddress ? discovery.silentAddresses : []
+        let members: [Member] = members(of: view, answers) { node, address in
+            barred.contains(address) || (node.flags.has(.pfail) && silent.contains(address))
+        }
         view.vars = ClusterView.Vars(currentEpoch: discovery.answers.map(\.epoch).max() ?? 0, lastVoteEpoch: 0)
         return ClusterContact(
-            view: view, observer: best.address, members: members(of: view, answers, except: discovery.barredAddresses),
+            view: view, observer: best.address, members: members,
             greeting: best.greeting, problems: problems)
     }
 
     private static func members(
-        of view: ClusterView, _ answers: [ClusterDiscovery.Answer], except barred: FailedAddresses
+        of view: ClusterView, _ answers: [ClusterDiscovery.Answer],
+        except isBarred: (ClusterView.Node, ServerAddress) -> Bool
     ) -> [Member] {
         let answering = Dictionary(
             answers.compactMap { answer in answer.view.myself.map { ($0, answer.address) } }
@@ -76,7 +82,7 @@ package struct ClusterContact: Sendable {
             if node.flags.has([.handshake, .noAddress]) { return nil }
             if node.flags.has(.fail), !isOwner { return nil }
             guard var address = answering[node.id] ?? ServerAddress(of: node) else { return nil }
-            if answering[node.id] == nil, barred.contains(address) { return nil }
+            if answering[node.id] == nil, isBarred(node, address) { return nil }
             // The initialiser turns an empty host name into nil.
             address.announcedName = ServerAddress(host: "", port: 0, announcedName: node.address.hostname).announcedName
             return Member(id: node.id, ip: node.address.ip, address: address)

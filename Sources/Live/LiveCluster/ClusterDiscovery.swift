@@ -67,6 +67,9 @@ struct ClusterDiscovery {
         }
     }
 
+    /// The addresses at which nothing has answered like a member, although it was asked.
+    var silentAddresses: Set<ServerAddress> { queriedAddresses.subtracting(answers.map(\.address)) }
+
     /// The addresses that must not get the password; none if there is no password.
     var barredAddresses: FailedAddresses {
         let relevant: [Answer] = options.sendsPasswordByAddress ? answers : []
@@ -103,16 +106,20 @@ struct ClusterDiscovery {
     /// Queries all nodes concurrently, and returns the replies in the order of the addresses.
     ///
     /// A node's `id` is the one expected at the address; it is nil for a seed. With `probes`, the password goes only to
-    /// a peer that answers like Redis.
+    /// a peer that answers like Redis. The same holds at any address that is flagged PFAIL.
     private mutating func ask(_ nodes: [(id: NodeName?, address: ServerAddress)], probes: Bool = false) async
         -> [Result<Answer, any Error>]
     {
         queriedAddresses.formUnion(nodes.map(\.address))
+        let suspects: [ClusterView.Node] = answers.flatMap { $0.view.nodes.filter { $0.flags.has(.pfail) } }
+        let suspected = Set(options.sendsPasswordByAddress ? suspects.compactMap(ServerAddress.init(of:)) : [])
         return await withTaskGroup(of: (Int, Result<Answer, any Error>).self) { [options, asksEpoch] group in
             for (position, node) in nodes.enumerated() {
                 group.addTask {
                     do {
-                        if probes { try await RedisConnection.probe(node.address, options: options) }
+                        if probes || suspected.contains(node.address) {
+                            try await RedisConnection.probe(node.address, options: options)
+                        }
                         let answer = try await Self.answer(of: node.address, options, asksEpoch: asksEpoch)
                         // The address may belong to another cluster's node by now.
                         guard node.id == nil || node.id == answer.view.myself else { throw RedisError.refused }

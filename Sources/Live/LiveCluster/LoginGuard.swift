@@ -3,7 +3,10 @@ import RedisCluster
 
 /// Decides whether a recorder may send its password to a polled address. See `FailedAddresses` for the reason.
 ///
-/// An address that was flagged FAIL stays barred until a member reaches it, even if the members forget it or fall
+/// Without a quorum, nobody is ever flagged FAIL. So PFAIL bars an address too if the recorder has lost the server there.
+/// If it never reached that server, the suspecting member may be the one that is cut off, and a probe decides.
+///
+/// An address that was flagged stays barred until a member reaches it, even if the members forget it or fall
 /// silent. Before the first view no flags are known, so the addresses take turns.
 struct LoginGuard {
     enum Permission {
@@ -46,7 +49,12 @@ struct LoginGuard {
                 ? .afterProbe : .withheld
         }
         let members: [FollowedNode] = follower.nodes.values.filter { $0.silence == nil && $0.view != nil }
-        guard let listed = barred[addressID] ?? Self.failedAddress(of: polled, members) else { return .granted }
+        guard let listed = barred[addressID] ?? Self.failedAddress(of: polled, members) else {
+            let isSuspected: Bool = members.contains { member in
+                member.view?.nodes.contains { $0.flags.has(.pfail) && ServerAddress(of: $0) == polled.address } == true
+            }
+            return isSuspected ? .afterProbe : .granted
+        }
         let isReached: Bool = Self.isReached(listed, by: members)
         barred[addressID] = isReached ? nil : listed
         return isReached ? .granted : .withheld
@@ -56,7 +64,7 @@ struct LoginGuard {
         -> ServerAddress?
     {
         for member in members {
-            for line in member.view?.nodes ?? [] where line.flags.has(.fail) {
+            for line in member.view?.nodes ?? [] where line.flags.has(polled.id == nil ? .fail : .failing) {
                 let listed = ServerAddress(of: line)
                 guard listed == polled.address || line.id == polled.id else { continue }
                 return polled.isSeed ? listed ?? polled.address : polled.address

@@ -33,13 +33,26 @@ struct LoginGuardTests {
     func untilReached() {
         var recorder = Recorder()
         recorder.hear(Self.view("master,fail?", ping: 5, "disconnected"))
-        #expect(recorder.permission() == .granted)
+        #expect(recorder.permission() == .afterProbe)
         recorder.hear(Self.view("master,fail", ping: 5, "disconnected"))
         #expect(recorder.permission() == .withheld)
         recorder.hear(Self.view("master,fail", ping: 5, "connected"))
         #expect(recorder.permission() == .withheld)
         recorder.hear(Self.view("master,fail", ping: 0, "connected"))
         #expect(recorder.permission() == .granted)
+    }
+
+    @Test("Without a quorum, PFAIL bars the address of a server that the recorder has lost")
+    func withoutQuorum() {
+        var recorder = Recorder()
+        recorder.hear(Self.view("master", ping: 0, "connected"))
+        let ownView: String = Self.view("myself,master", ping: 0, "connected").replacing(
+            "myself,", with: "", maxReplacements: 1)
+        _ = recorder.follower.answered(1, .nodes(Array(ownView.utf8)), sent: 1, received: 2)
+        _ = recorder.follower.failed(1, .refused, asked: 3, failed: 4)
+        #expect(recorder.permission() == .granted)
+        recorder.hear(Self.view("master,fail?", ping: 5, "disconnected"))
+        #expect(recorder.permission() == .withheld)
     }
 
     @Test("An address stays barred when the members fall silent")

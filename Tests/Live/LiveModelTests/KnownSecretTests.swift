@@ -71,12 +71,16 @@ struct KnownSecretTests {
         let loaded: LoadedModel = try SmallManifests.model(
             container: "command: [redis-server, --cluster-enabled, 'yes'], "
                 + "lifecycle: {preStop: {exec: {command: [/opt/bye, tangerine]}}}",
-            objects: ["kind: Secret\nmetadata: {name: a}\ndata: {key: dGFuZ2VyaW5l, username: c2hvcA==}\n"]
+            objects: [
+                "kind: Secret\nmetadata: {name: a}\ndata: {key: dGFuZ2VyaW5l, username: c2hvcA==, step: c2xlZXA=}\n"
+            ]
         ).read()
         let messages: [String] = loaded.model.evidence.unread.map(\.clause) + loaded.readersFindings.map(\.sentence)
         #expect(messages.contains { $0.contains("/opt/bye ...") } && !messages.contains { $0.contains("tangerine") })
         let patch: Fragment = ["data": ["start.sh": "echo tangerine | /opt/unlock"]]
-        let harmless: Fragment = ["name": "tangerine", "data": ["start.sh": "echo shop"]]
-        #expect(patch.hasPassword(orAnyOf: loaded.secrets) && !harmless.hasPassword(orAnyOf: loaded.secrets))
+        let harmless: Fragment = ["name": "tangerine", "data": ["start.sh": "sleep 1; echo shop"]]
+        #expect(
+            patch.hasPassword(orAnyOf: loaded.secretsOfServers)
+                && !harmless.hasPassword(orAnyOf: loaded.secretsOfServers))
     }
 }

@@ -104,11 +104,11 @@ package struct MissingEvidenceText {
     }
 
     private var unknownSettings: String {
-        let event: FaultKind = kind ?? .loseWorker
-        guard let (directive, value) = state.decisiveSetting(for: event) else {
-            return "the servers' settings, such as cluster-node-timeout"
+        for event in kind.map({ [$0] }) ?? [.loseWorker, .freeze] {
+            guard let (directive, value) = state.decisiveSetting(for: event) else { continue }
+            return "the servers' settings (\(event.rawValue) fails with \(directive) \(value))"
         }
-        return "the servers' settings (\(event.rawValue) fails with \(directive) \(value))"
+        return "the servers' settings, such as cluster-node-timeout"
     }
 
     /// If the user's workload is known not to fit, the only open question is how much that worsens the events.

@@ -59,10 +59,10 @@ package struct RoleNotice {
         return loaded.modelFiles.contains { loaded.isListing($0.path) }
     }
 
-    /// The shell command whose output shows the roles: usually CLUSTER NODES on the first server.
+    /// The shell command whose output shows the roles: usually CLUSTER NODES and INFO of each server.
     private var query: String {
         let shell = ServerShell(loaded.model)
-        return lacksPodAddresses ? shell.command("get pods", ["-o", "wide"]) : shell.redis(0, "CLUSTER NODES")
+        return lacksPodAddresses ? shell.command("get pods", ["-o", "wide"]) : shell.dump
     }
 
     /// The notice in one line; nil if the roles are known.
@@ -89,7 +89,7 @@ package struct RoleNotice {
         return notice
     }
 
-    /// A command that queries any server and then repeats the analysis.
+    /// A command that queries the servers and then repeats the analysis.
     private var command: String {
         let paths = Array(arguments.prefix { !$0.hasPrefix("--") })
         // If the model already comes from standard input, the roles can't be piped in too.

@@ -181,7 +181,7 @@ package struct DiffSurvey {
     static func roles(query: String?, use: String) -> RoleSource? {
         query.map { query in
             let (output, file): (String, String) =
-                query.hasSuffix("CLUSTER NODES") ? ("CLUSTER NODES", "nodes.txt") : ("the table of pods", "pods.txt")
+                query.contains("CLUSTER NODES") ? ("CLUSTER NODES", "nodes.txt") : ("the table of pods", "pods.txt")
             return RoleSource(
                 source: "assumed", notice: "Roles are assumed. Save \(output) \(use).",
                 command: "\(query) > \(UnusedPath.like(file))", query: query)

@@ -65,6 +65,18 @@ extension KnownSecrets {
 }
 
 extension LoadedModel {
+    /// The secrets that a patch could copy, because the servers' workloads or ConfigMaps have them. Any other occurrence is a
+    /// word of Rehearse's own scripts.
+    package var secretsOfServers: KnownSecrets {
+        func texts(_ node: YAMLNode) -> [String] {
+            node.text.map { [$0] } ?? (node.elements ?? node.entries?.map(\.value) ?? []).flatMap(texts)
+        }
+        let secrets: KnownSecrets = secrets
+        guard secrets.count > 0 else { return secrets }
+        let sources: [YAMLNode] = editable.workloads.map(\.node) + editable.configMaps
+        return sources.isEmpty ? secrets : secrets.occurring(in: sources.flatMap(texts).joined(separator: "\n"))
+    }
+
     /// The secret values in the input, which no new file may repeat.
     package var secrets: KnownSecrets {
         KnownSecrets(in: editable.listed, directives: otherDirectives.map { ($0.name, $0.arguments) })

@@ -277,7 +277,7 @@ package struct ChangedFiles: Sendable {
         patches = changed.filter { !applicable.contains($0.node.location.file ?? "") }.map(\.patch)
         objects = areNewObjectsInApplicableFile ? [] : direct.added
         // The patch of the failback job (a CronJob) is exempt, because Rehearse generates all of its text.
-        let secrets: KnownSecrets = loaded.secrets
+        let secrets: KnownSecrets = loaded.secretsOfServers
         guard !patches.contains(where: { $0["kind"]?.text != "CronJob" && $0.hasPassword(orAnyOf: secrets) }) else {
             throw UnsafeEdit("a patch would have to repeat a password that is written next to it")
         }
@@ -322,7 +322,7 @@ package struct ChangedFiles: Sendable {
 
     /// The equivalents that may be written to a file.
     package var equivalentsWithoutPasswords: (patches: [Fragment], objects: [Fragment]) {
-        let secrets: KnownSecrets = loaded.secrets
+        let secrets: KnownSecrets = loaded.secretsOfServers
         return (equivalents.patches.filter { !$0.hasPassword(orAnyOf: secrets) }, equivalents.objects)
     }
 

@@ -14,7 +14,7 @@ package struct EditedObjects {
 
     package init(_ change: FileChange, of loaded: LoadedModel) throws(Refusal) {
         editor = ObjectEditor(loaded)
-        secrets = loaded.secrets
+        secrets = loaded.secretsOfServers
         do throws(UnsafeEdit) {
             for edit in change.edits { try editor.apply(edit) }
         } catch {

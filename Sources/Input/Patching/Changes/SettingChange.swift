@@ -111,7 +111,7 @@ struct SettingChange {
             values[at: key.path] = value
         }
         // New objects contain none of the user's data.
-        let repeatsPassword = setting != .objects && values.hasPassword(orAnyOf: loaded.secrets)
+        let repeatsPassword = setting != .objects && values.hasPassword(orAnyOf: loaded.secretsOfServers)
         return values.entries?.isEmpty == false && !repeatsPassword ? values : nil
     }
 

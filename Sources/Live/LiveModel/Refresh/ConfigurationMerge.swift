@@ -10,7 +10,9 @@ struct ConfigurationMerge {
 
     /// - Parameter base: the text that the earlier import wrote; nil if that is unknown.
     init(base: String?, old: String, new: String) {
-        let oldLines: [Substring] = SourceFile.lines(of: old)
+        let oldLines: [Substring] = SourceFile.lines(of: old).map { line in
+            line.dropLast(line.reversed().prefix(while: \.isWhitespace).count)
+        }
         let newLines: [Substring] = SourceFile.lines(of: new)
         let baseLines = Set(base.map(SourceFile.lines(of:)) ?? Self.importedLines(of: oldLines))
         let edited = Set(oldLines.filter { !baseLines.contains($0) }.compactMap(Self.directive))

@@ -46,7 +46,7 @@ struct FalseSurvivalTests {
         let kept = "Tests/CLI/CommandTests/Answers/overview-manifests.json"
         let lines = try Tool.run("diff", kept, kept).output.split(separator: "\n")
         #expect(lines.dropFirst().first?.hasPrefix("Roles are assumed") == true, "\(lines)")
-        #expect(lines.contains { $0.hasSuffix("CLUSTER NODES > nodes.txt") })
+        #expect(lines.contains { $0.contains(#"CLUSTER NODES\nINFO"#) && $0.hasSuffix("done > nodes.txt") })
     }
 
     @Test("place takes CLUSTER NODES beside the manifests, and counts no replica that can't take over")
