@@ -226,7 +226,8 @@ package final class Assessment: Sendable {
         guard overload == nil else { return results }
         for (index, result) in results.enumerated() where result.verdict.harm == nil {
             let test = LoadTest(result.runs, defaultLimit: defaultLimit(of: result.faults[0]))
-            guard let failure = try failureIfFull(faultClass, test, runs: SampleSize(model).pilotRuns),
+            let runCount: Int = SampleSize(model).pilotRuns
+            guard let failure = try failureIfFull(faultClass, test, runs: runCount, size: \.fullest),
                 let undecided = FaultResult(result.faults, verdict(of: result.faults, .failsIfFull), result.runs)
             else { continue }
             results[index] = undecided

@@ -90,7 +90,7 @@ private struct BreakingPointSearch {
         let today = scale.workload.demand
         let path: (Double) -> Demand
         let point: Point?
-        if let failure = result.failureIfFull, let fullest = scale.fullest {
+        if let failure = result.failureIfFull, let fullest = scale.largest {
             // The size of the dataset is unknown, so the position is a fraction of the largest one that fits.
             path = { fullest.holding(keys: fullest.keys.value * $0) }
             let simulatedPoint = try simulate(path, in: Self.minFactor...1, within: Self.coarsePrecision)

@@ -48,9 +48,11 @@ struct LoadTest {
 }
 
 extension Assessment {
-    /// A run that fails with as much data as fits; nil if there is none, or if the size is known or has no bound.
-    func failureIfFull(_ faults: FaultClass, _ test: LoadTest, runs: Int) throws(Interrupted) -> FaultRun? {
-        guard let fullest = store(of: faults.simulated[0].kind).fullest else { return nil }
+    /// A run that fails with as much data as fits; nil if there is none, or if there is no such size.
+    func failureIfFull(_ faults: FaultClass, _ test: LoadTest, runs: Int, size: KeyPath<RunStore, RunStore?>)
+        throws(Interrupted) -> FaultRun?
+    {
+        guard let fullest = store(of: faults.simulated[0].kind)[keyPath: size] else { return nil }
         // If the first run fails already, the others need not be simulated.
         for count in [1, runs] {
             if let failure = test.failure(in: try fullest.runs(of: faults.simulated, count: count)) { return failure }
@@ -61,8 +63,13 @@ extension Assessment {
 
 extension SystemModel {
     /// The model with as much data as fits; nil if its size is known or has no bound.
-    package var fullest: SystemModel? {
-        guard workload?.isSizeKnown == false, let scale = WorkloadModel(self), let amounts = scale.fullest else {
+    package var fullest: SystemModel? { holding(\.fullest) }
+
+    /// Like `fullest`, but servers without a bound fill their workers.
+    package var largest: SystemModel? { holding(\.largest) }
+
+    private func holding(_ size: (WorkloadModel) -> Demand?) -> SystemModel? {
+        guard workload?.isSizeKnown == false, let scale = WorkloadModel(self), let amounts = size(scale) else {
             return nil
         }
         var model = scale.model(at: amounts, deriving: scale.workload.derived.union([.load]))

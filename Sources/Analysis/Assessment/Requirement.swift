@@ -73,7 +73,7 @@ extension Assessment {
             reportedFaults = separate(faults, runs).worst?.faults ?? faults.members
         } else if overload == nil {
             failureWithFullDataset = try failureIfFull(
-                faults, LoadTest(runs, gateLimit: limit), runs: SampleSize(model).runsWithFix)
+                faults, LoadTest(runs, gateLimit: limit), runs: SampleSize(model).runsWithFix, size: \.largest)
         }
         let simulated = failureWithFullDataset == nil ? sampledResult : .failsIfFull
         var result = FaultResult(reportedFaults, verdict(of: faults.members, simulated), runs)

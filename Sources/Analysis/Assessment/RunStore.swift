@@ -17,6 +17,7 @@ final class RunStore: Sendable {
     /// The runs so far, by the simulated faults of a class.
     private let series = Memo<[Fault], Guarded<[FaultRun]>>()
     private let knownFullest = Once<RunStore?>()
+    private let knownLargest = Once<RunStore?>()
 
     init(_ model: SystemModel, _ effort: Effort, endsAtResyncLoop: Bool = false) {
         self.model = model
@@ -26,6 +27,9 @@ final class RunStore: Sendable {
 
     /// The runs with as much data as fits; nil if the size is known or has no bound.
     var fullest: RunStore? { knownFullest.value { model.fullest.map { RunStore($0, effort) } } }
+
+    /// The runs that a gate must pass too; nil if the size is known.
+    var largest: RunStore? { fullest ?? knownLargest.value { model.largest.map { RunStore($0, effort) } } }
 
     /// The first `count` runs of a class, which take its faults in turn.
     func runs(of faults: [Fault], count: Int) throws(Interrupted) -> [FaultRun] {

@@ -57,12 +57,10 @@ package struct FieldAccount: Sendable {
         add(versions.objects.flatMap(\.differences), with: versions.consequences, in: versions)
         entries.sort { $0.fieldClass.severity > $1.fieldClass.severity }
         findings += [MixedVersions(versions).risk].compactMap(\.self)
-        guard !versions.generated.isEmpty else { return }
+        guard !versions.generated.isEmpty, renderings == nil else { return }
         notes.append(
-            renderings == nil
-                ? "A password differs, but looks generated, and Helm is assumed to keep the old one. "
-                    + "Use --chart to check."
-                : "The chart generates a Secret anew in each rendering, and Helm is assumed to keep the old one.")
+            "A password differs, but looks generated, and this chart keeps the old one in an upgrade. "
+                + "Use --chart to check.")
     }
 
     /// Adds each field with the class that its rule gives it, or with that of a worse consequence which it causes.

@@ -209,7 +209,7 @@ extension VersionPair {
         guard before != after else { return .harmless("the value stays") }
         guard let before, let after, !key.hasSuffix(".conf"), !key.hasSuffix(".acl") else { return .simulated }
         if generated.isSuperset(of: [before, after]) {
-            return .harmless("the chart generates it, and is assumed to keep it in an upgrade")
+            return .harmless("the chart generates it, and keeps it in an upgrade")
         }
         let references = new.references.filter { $0.object == field.object.key }
         guard references.contains(where: { $0.key == nil || $0.key == key }) else {

@@ -113,6 +113,9 @@ package struct ChartSource: Sendable {
         return ListedObject.all(in: (try? YAMLReader.documents(of: file)) ?? [])
     }
 
+    /// Whether an upgrade can keep a password that the chart has generated.
+    package func keepsPasswords() throws -> Bool { try InstallProbes(self, rendered: "").looksUpSecrets }
+
     func render(_ values: [Helm.Values]) throws -> String {
         guard FileManager.default.fileExists(atPath: chart) else {
             throw error(

@@ -91,10 +91,7 @@ struct InstallProbes {
     /// Charts look up Secrets to keep their passwords, so a Secret counts only if it has another effect.
     private func decisiveLookup() throws -> Site? {
         let calls: [Site] = sites(of: "lookup").filter(Self.isCall)
-        func isOfSecret(_ site: Site) -> Bool {
-            site.file.text[site.range.upperBound...].prefixMatch(of: /\s+"v1"\s+"Secret"/) != nil
-        }
-        let others: [Site] = calls.filter { !isOfSecret($0) }
+        let others: [Site] = calls.filter { !Self.isOfSecret($0) }
         if let inValues = others.first(where: { !isInChart($0) }) { return inValues }
         var groups: [[Site]] = others.map { [$0] } + (others.count > 1 ? [others] : [])
         if others.count == Self.combinedLookups { groups += [[0, 1], [0, 2], [1, 2]].map { $0.map { others[$0] } } }
@@ -104,9 +101,20 @@ struct InstallProbes {
         {
             return first
         }
-        let secrets: [Site] = calls.filter { isOfSecret($0) && isInChart($0) }
+        let secrets: [Site] = secretLookups
         return try !secrets.isEmpty && dependsOnSecrets(secrets) ? secrets[0] : nil
     }
+
+    private var secretLookups: [Site] {
+        sites(of: "lookup").filter { Self.isCall($0) && Self.isOfSecret($0) && isInChart($0) }
+    }
+
+    private static func isOfSecret(_ site: Site) -> Bool {
+        site.file.text[site.range.upperBound...].prefixMatch(of: /\s+"v1"\s+"Secret"/) != nil
+    }
+
+    /// Without a lookup, every upgrade replaces the passwords that the chart generates.
+    var looksUpSecrets: Bool { !secretLookups.isEmpty }
 
     /// The Secret that is found has every key that the templates name.
     private func dependsOnSecrets(_ calls: [Site]) throws -> Bool {

@@ -142,6 +142,21 @@ struct ChartTests {
     }
 
     @Test(
+        "A generated password changes in an upgrade, unless the chart looks up its Secret",
+        arguments: [("", true), (#"{{ lookup "v1" "Secret" "shop" "redis" }}"#, false)])
+    func generatedPassword(template: String, changes: Bool) throws {
+        let scratch = try Scratch()
+        try scratch.write("chart/templates/secret.yaml", template + "\n")
+        let login: String =
+            #"redis.conf, --requirepass, "$(KEY)", --masterauth, "$(KEY)"]"#
+            + "\n          env: [{name: KEY, valueFrom: {secretKeyRef: {name: redis, key: password}}}]"
+        try scratch.write("a.yaml", ClusterDump(hasPods: false).text.replacing("redis.conf]", with: login))
+        let line: String = "\"$REHEARSE\" diff --chart chart a.yaml <(cat a.yaml) --fail-on worse --runs 1"
+        let result = try run(line, in: scratch)
+        #expect((result.status != 0) == changes && result.output.contains("password") == changes, "\(result)")
+    }
+
+    @Test(
         "Errors say what is wrong",
         arguments: [
             ("rm bin/helm; PATH=$PWD/bin", "--chart chart", 69, "a chart needs helm"),

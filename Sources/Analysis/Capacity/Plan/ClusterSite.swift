@@ -112,6 +112,12 @@ package struct ClusterSite: Sendable {
         }
     }
 
+    /// The bytes for each server on the most crowded worker; nil if no worker's memory is known.
+    var memoryPerServer: Double? {
+        Dictionary(grouping: servers.compactMap(\.worker), by: \.self)
+            .compactMap { worker, residents in workers[worker].room.map { $0 / Double(residents.count) } }.min()
+    }
+
     /// A copy of the workload whose bandwidths are those left for one full resync. All servers of a worker may resync
     /// over its link at once, and all replicas may share the NFS server. If pods are not placed, nothing is shared.
     func resyncSpeeds(of demand: Demand) -> Demand {

@@ -154,10 +154,22 @@ package struct WorkloadModel: Sendable {
     /// Nil if the size is known, or if nothing bounds it.
     package var fullest: Demand? {
         guard !workload.isSizeKnown, directives.maxMemory > 0 || capacity.site.memoryLimit != nil else { return nil }
+        return filled(to: isSizedByMemoryLimit ? capacity.site.memoryLimit : nil)
+    }
+
+    /// The bytes of a server that are tried if not even its worker's memory is known.
+    private static let assumedShare: Double = 8 * 0x1p30
+
+    /// Like `fullest`, but servers without a bound share the memory of their workers. A gate must hold for this size.
+    package var largest: Demand? {
+        guard !workload.isSizeKnown else { return nil }
+        return fullest ?? filled(to: ClusterSite(capacity.model).memoryPerServer ?? Self.assumedShare)
+    }
+
+    private func filled(to limit: Double?) -> Demand? {
         var amounts = workload.demand
         let load = capacity.model.environment.load
         amounts.writes.value = (load > 0 ? load : SystemModel.defaultLoad) * masters
-        let limit = isSizedByMemoryLimit ? capacity.site.memoryLimit : nil
         return capacity.filled(amounts) { master in
             isOverMaxmemory(master) || master.steady > (limit ?? .infinity) || isTooSlow(master)
         }

@@ -65,7 +65,7 @@ package struct EventDiagnosis {
         } else {
             self.init(typicalRunOf: result, median: median, state.model)
         }
-        if let run = result.failureIfFull, let fullest = state.model.fullest {
+        if let run = result.failureIfFull, let fullest = state.model.largest {
             ifFull = Self(of: run, in: fullest).cause
         }
     }

@@ -47,7 +47,8 @@ package struct DiffSurvey {
     package var makesPlan: Bool = false
     /// The number of shards after the plan; nil if it follows from the number of pods.
     package var shards: Int?
-    /// A second rendering of each side's chart, which reveals the fields that differ every time it is rendered.
+    /// A second rendering of each side's chart, which reveals its generated passwords. It has no objects if an upgrade
+    /// would replace those, so that they count as changed.
     private var renderings: FieldAccount.Renderings?
 
     package init(_ options: StudyOptions, sides: [String]) {
@@ -70,7 +71,7 @@ package struct DiffSurvey {
             }
             chart.valuesFiles.append(side)
             let source = try survey.options.input.render(chart, beside: options.input.paths)
-            secondRenderings.append(try source.objects())
+            secondRenderings.append(try source.keepsPasswords() ? source.objects() : [])
             survey.chart?.release = source.release
             return chart.word
         }

@@ -40,6 +40,12 @@ struct WorkloadVerdictTests {
                 .isSurvival)
     }
 
+    @Test func aGateDoesNotTakeUnboundedServersForEmpty() throws {
+        let unbounded = try LoadedCluster([]).assessment
+        #expect(try unbounded.judge(.crash, within: 6e9).verdict.needs == [.dataset])
+        #expect(try unbounded.judge(.loseWorker, within: 15e9).verdict.isSurvival)
+    }
+
     @Test func theServersReportsGiveTheWorkload() throws {
         let reports = (0..<6).map { pod in
             """
