@@ -31,13 +31,13 @@ diagnosis:
       time: 1075
     -
       id: "detection"
-      time: 6724
+      time: 6725
     -
       id: "election"
-      time: 851
+      time: 850
     -
       id: "clusterDown"
-      time: 61
+      time: 62
 fix:
   words: ["hook"]
   text: "Fail over in a preStop hook. Writes then stop for 0.1 s."
@@ -92,13 +92,13 @@ probabilities:
 outage:
   anySlot:
     unended: 0
-    mean: 8741.457
+    mean: 8741.356
     p50: 8711.737
     p90: 9505.015
     p95: 9780.353
     p99: 10567.07
     intervals:
-      mean: [8519.839, 8963.076]
+      mean: [8519.772, 8962.939]
       p50: [8389.709, 8991.157]
       p90: [9260.623, 10567.07]
       p95: [9473.599, null]
@@ -123,7 +123,7 @@ outage:
       - [0.7, 9029.373]
       - [0.75, 9181.63]
       - [0.8, 9286.112]
-      - [0.85, 9469.764]
+      - [0.85, 9466.309]
       - [0.9, 9505.015]
       - [0.91, 9530.84]
       - [0.92, 9556.666]
@@ -135,13 +135,13 @@ outage:
       - [1, 10567.07]
   worstSlot:
     unended: 0
-    mean: 8675.151
+    mean: 8675.016
     p50: 8665.149
-    p90: 9435.202
+    p90: 9430.343
     p95: 9714.277
     p99: 10534.317
     intervals:
-      mean: [8454.618, 8895.683]
+      mean: [8454.531, 8895.5]
       p50: [8342.122, 8912.852]
       p90: [9206.068, 10534.317]
       p95: [9419.955, null]
@@ -167,9 +167,9 @@ outage:
       - [0.75, 9079.481]
       - [0.8, 9213.667]
       - [0.85, 9323.58]
-      - [0.9, 9435.202]
-      - [0.91, 9458.434]
-      - [0.92, 9481.665]
+      - [0.9, 9430.343]
+      - [0.91, 9455.68]
+      - [0.92, 9481.017]
       - [0.93, 9546.872]
       - [0.94, 9630.734]
       - [0.95, 9714.277]
@@ -187,19 +187,19 @@ shards:
     halfBack:
       count: 40
       unended: 0
-      mean: 8776.085
+      mean: 8775.95
       p50: 8748.33
-      p90: 9545.515
+      p90: 9544.975
       p99: 10677.034
       intervals:
         p50: [8488.317, 9049.046]
         p90: [9319.318, 10677.034]
         p99: [9787.322, null]
-        mean: [8549.536, 9002.635]
+        mean: [8549.449, 9002.451]
     allBack:
       count: 40
       unended: 0
-      mean: 8967.683
+      mean: 8967.548
       p50: 8805.689
       p90: 9632.376
       p99: 12955.613
@@ -207,7 +207,7 @@ shards:
         p50: [8529.574, 9124.688]
         p90: [9373.671, 12955.613]
         p99: [10042.944, null]
-        mean: [8675.972, 9259.394]
+        mean: [8675.865, 9259.231]
   withoutMaster:
     most:
       value: 1
@@ -215,27 +215,27 @@ shards:
     halfBack:
       count: 40
       unended: 0
-      mean: 8675.334
+      mean: 8675.199
       p50: 8747.257
-      p90: 9545.173
+      p90: 9544.633
       p99: 10042.085
       intervals:
         p50: [8387.261, 9019.9]
         p90: [9258.814, 10042.085]
         p99: [9675.385, null]
-        mean: [8436.887, 8913.781]
+        mean: [8436.804, 8913.595]
     allBack:
       count: 40
       unended: 0
-      mean: 8675.334
+      mean: 8675.199
       p50: 8747.257
-      p90: 9545.173
+      p90: 9544.633
       p99: 10042.085
       intervals:
         p50: [8387.261, 9019.9]
         p90: [9258.814, 10042.085]
         p99: [9675.385, null]
-        mean: [8436.887, 8913.781]
+        mean: [8436.804, 8913.595]
   moments:
     -
       time: 0
@@ -555,25 +555,25 @@ longestStall:
     p95: [110.112, null]
     p99: [130.603, null]
 readOutage:
-  mean: 7660.193
-  p50: 7676.22
-  p90: 8360.889
-  p95: 8692.403
-  p99: 9053.371
+  mean: 8164.683
+  p50: 8156.563
+  p90: 8892.774
+  p95: 9180.507
+  p99: 9558.914
   intervals:
-    mean: [7468.743, 7851.642]
-    p50: [7404.328, 7807.011]
-    p90: [8216.862, 9053.371]
-    p95: [8281.196, null]
-    p99: [8682.522, null]
+    mean: [7971.995, 8357.372]
+    p50: [7887.047, 8292.655]
+    p90: [8756.676, 9558.914]
+    p95: [8864.457, null]
+    p99: [9170.003, null]
 readOutageWithReplicas:
-  mean: 923.031
+  mean: 922.93
   p50: 901.039
   p90: 1166.111
   p95: 1252.536
   p99: 1270.133
   intervals:
-    mean: [852.939, 993.123]
+    mean: [852.832, 993.027]
     p50: [854.045, 1014.681]
     p90: [1056.994, 1270.133]
     p95: [1108.003, null]
@@ -603,16 +603,16 @@ busHighestAtRest:
     p95: [20544, null]
     p99: [20544, null]
 busBusiest:
-  mean: 14941.4
+  mean: 14940.88
   p50: 14534.667
   p90: 18034
   p95: 18691.787
   p99: 19289.333
   intervals:
-    mean: [14396.577, 15486.223]
+    mean: [14396.193, 15485.567]
     p50: [14006.4, 15356]
     p90: [15408, 19289.333]
-    p95: [16312, null]
+    p95: [16291.2, null]
     p99: [18677.333, null]
 busHighest:
   mean: 28019.2
@@ -681,78 +681,78 @@ milestones:
       p99: [8781.91, null]
   electionScheduled:
     count: 39
-    mean: 7957.573
+    mean: 7957.578
     p50: 7927.219
-    p90: 8802.528
+    p90: 8802.69
     p95: 8861.847
     p99: 9709.634
     intervals:
-      mean: [7736.716, 8178.43]
+      mean: [7736.719, 8178.437]
       p50: [7596.708, 8250.471]
       p90: [8528.28, 9709.634]
       p95: [8647.876, null]
       p99: [8851.871, null]
   electionStarted:
     count: 39
-    mean: 8721.519
+    mean: 8721.524
     p50: 8721.747
-    p90: 9491.175
+    p90: 9491.215
     p95: 9758.945
     p99: 10615.054
     intervals:
-      mean: [8487.341, 8955.697]
+      mean: [8487.345, 8955.704]
       p50: [8345.91, 9034.069]
       p90: [9242.247, 10615.054]
       p95: [9461.218, null]
       p99: [9736.969, null]
   promoted:
     count: 39
-    mean: 8760.619
+    mean: 8760.303
     p50: 8739.016
-    p90: 9527.418
+    p90: 9524.956
     p95: 9786.507
     p99: 10659.641
     intervals:
-      mean: [8529.047, 8992.19]
+      mean: [8528.846, 8991.76]
       p50: [8375.18, 9076.802]
       p90: [9307.923, 10659.641]
       p95: [9494.949, null]
       p99: [9764.597, null]
   healed:
     count: 39
-    mean: 8782.658
+    mean: 8782.52
     p50: 8749.546
-    p90: 9546.828
+    p90: 9545.748
     p95: 9813.009
     p99: 10677.27
     intervals:
-      mean: [8550.398, 9014.918]
+      mean: [8550.309, 9014.73]
       p50: [8387.639, 9086.849]
       p90: [9319.332, 10677.27]
       p95: [9536.96, null]
       p99: [9787.46, null]
   demoted:
     count: 39
-    mean: 14026.719
+    mean: 14026.562
     p50: 13705.413
     p90: 18847.743
     p95: 19549.193
     p99: 22998.719
     intervals:
-      mean: [12899.72, 15153.718]
+      mean: [12899.589, 15153.536]
       p50: [12217.134, 15427.941]
       p90: [16583.604, 22998.719]
       p95: [18608.791, null]
       p99: [19522.712, null]
   resynchronised:
     count: 39
-    mean: 19875.841
+    mean: 19875.748
     p50: 19649.594
     p90: 24642.804
     p95: 25209.293
     p99: 28860.765
     intervals:
-      mean: [18756.91, 20994.771]
+      mean: [18756.825, 20994.67]
       p50: [18269.485, 21484.834]
       p90: [21799.922, 28860.765]
       p95: [24534.573, null]
@@ -773,8 +773,8 @@ cases:
       electionStarted: 8640.631
       promoted: 8666.983
       healed: 8747.342
-      demoted: 15278.903
-      resynchronised: 21776.018
+      demoted: 15269.301
+      resynchronised: 21775.113
     unserved:
       - [69.356, 8792.89]
   -
@@ -1013,6 +1013,10 @@ bestChange:
         master: "redis-app-2"
         clients: "OK"
       -
+        time: 12148.853
+        server: "redis-app-0"
+        state: "saving"
+      -
         time: 12644.993
         server: "redis-app-0"
         state: "down"
@@ -1033,11 +1037,11 @@ bestChange:
         server: "redis-app-0"
         state: "running"
       -
-        time: 31551.054
+        time: 31538.081
         server: "redis-app-0"
         state: "frozen"
       -
-        time: 31629.064
+        time: 31616.091
         server: "redis-app-0"
         state: "running"
 picture:
@@ -1128,6 +1132,10 @@ picture:
       master: null
       clients: "no answer"
     -
+      time: 874.375
+      server: "redis-app-0"
+      state: "saving"
+    -
       time: 1373.374
       server: "redis-app-0"
       state: "down"
@@ -1188,16 +1196,16 @@ picture:
       server: "redis-app-0"
       state: "running"
     -
-      time: 15278.903
+      time: 15269.301
       server: "redis-app-0"
       role: "replica"
       shard: 1
     -
-      time: 21414.775
+      time: 21413.87
       server: "redis-app-0"
       state: "frozen"
     -
-      time: 21492.784
+      time: 21491.879
       server: "redis-app-0"
       state: "running"
 intervention: null
@@ -1211,7 +1219,7 @@ requests:
   target: 10
   timeout: 1000
   failed: 5825
-  timedOut: 102
+  timedOut: 462
   lastingPerSecond: 0
   before:
     threadLoad: 0.0121
@@ -1233,12 +1241,20 @@ requests:
       timedOut: 6
     -
       from: 150
-      to: 1350
+      to: 750
       phase: "downtime"
       threadLoad: 0.0121
       latency: 0.072
       failed: 0
-      timedOut: 96
+      timedOut: 48
+    -
+      from: 750
+      to: 1350
+      phase: "downtime"
+      threadLoad: 0.0096
+      latency: 0.07
+      failed: 0
+      timedOut: 408
     -
       from: 1350
       to: 7950
@@ -1615,7 +1631,7 @@ assumptions:
     value: "40s"
     source: "the default of v1.17"
     kind: "stated"
-notModelled: ["The individual steps of a resharding, and atomic slot migration: moving the keys takes time, and then all slots change owner at once.", "Servers that Valkey 8.1 and later re-add automatically after CLUSTER RESET or FORGET.", "Pod preemption, per-worker volume limits, kubelet evictions and cluster autoscaling.", "Memory outside full resyncs: an AOF rewrite or a snapshot kills no server. Fork pauses count only for latency and false failovers.", "Bursts of writes. Unless the workload lists its shards, each is as large and as busy as the busiest.", "CPU use by other pods on the worker, unless environment.process.busyNeighbours is set.", "The bandwidth that clients use. Partial packet loss does not slow down a full resync, NFS or the kubelet.", "NFS: freezes are underestimated if round trips take 1 s or more, and a SIGKILL after an AOF rewrite is simulated as if there had been no rewrite.", "Releases after Valkey 9.2 and Redis 8.12."]
+notModelled: ["The single slots of a resharding, which change owner in batches.", "Servers that Valkey 8.1 and later re-add automatically after CLUSTER RESET or FORGET.", "Pod preemption, per-worker volume limits, kubelet evictions and cluster autoscaling.", "Pauses of routine forks, except in latency and false failovers.", "Bursts of writes. Unless the workload lists its shards, each is as large and as busy as the busiest.", "CPU use by other pods on the worker, unless environment.process.busyNeighbours is set.", "The bandwidth that clients use. Partial packet loss does not slow down a full resync, NFS or the kubelet.", "NFS: freezes are underestimated if round trips take 1 s or more.", "Releases after Valkey 9.2 and Redis 8.12."]
 validation:
   status: "not validated against your cluster"
   evidence: ["The protocol was validated against 192 trials on real Redis 7.0.15 clusters on loopback (SIGKILL, SIGSTOP or SIGTERM of one master; node timeout 5 s): no milestone's times differ significantly from the simulated ones (Kolmogorov-Smirnov test, 1 % level).", "The validation report (reports/live.html) compares every state transition with at least 72 trials of each of 7 faults on Redis 7.0.15 and on Valkey 9.1, and lists the disagreements.", "The Kubernetes v1.17 scheduler passes the upstream test cases. Kubelets and controllers were validated on Kubernetes 1.20: with 157 deleted and 27 killed masters, no stage's times differ significantly from the simulated ones (1 % level). On Kubernetes 1.34, the median downtime of these faults was within 0.3 s of the forecast.", "The effects of NFS storage are based on measurements of Redis 7.0.15 on a real NFS server.", "Before you rely on a number, record your own cluster (rehearse record) and validate the simulation against it (rehearse replay)."]
