@@ -34,7 +34,8 @@ extension ServerShell {
     }
 
     package func meet(_ servers: [Int], with other: Int) -> [String] {
-        let clusterPort = model.kubernetes?.login.clusterPort.map { " \($0)" } ?? ""
+        let stated: Int? = model.kubernetes?.login.clusterPort ?? model.initialState.busPorts[name(of: other)]
+        let clusterPort: String = stated.map { " \($0)" } ?? ""
         return onEach(servers, "CLUSTER MEET \(host(of: other)) \(busPort(of: other))\(clusterPort)")
     }
 

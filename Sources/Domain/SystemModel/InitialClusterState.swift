@@ -12,6 +12,8 @@ package struct InitialClusterState: Sendable, Equatable {
     package var addresses: [String]?
     /// Where each process listens, as CLUSTER NODES reported; nil means loopback addresses.
     package var endpoints: [Endpoint]?
+    /// The ports of the cluster bus that are not the default, by `IP:PORT`.
+    package var busPorts: [String: Int] = [:]
     /// The pod address that each of these workers gave out last.
     package var lastAddresses: [WorkerAddress] = []
     /// By master. Equal epochs occur in real clusters that were assembled by hand.

@@ -19,6 +19,8 @@ final class ChartFiles {
         try add(PathText.joined(FileManager.default.currentDirectoryPath, chart), as: "", depth: 0)
     }
 
+    var paths: [String] { originals.map(\.name) }
+
     deinit { if let scratch { try? FileManager.default.removeItem(atPath: scratch) } }
 
     private func newFolder() throws -> String {

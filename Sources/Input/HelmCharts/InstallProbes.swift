@@ -1,3 +1,4 @@
+import FoundationEssentials
 import Manifests
 import ModelFile
 import ModelSources
@@ -32,8 +33,7 @@ struct InstallProbes {
     private static let combinedLookups: Int = 3
     /// The most APIs, and the most names, that are tried one by one.
     private static let singleTrials: Int = 8
-    /// The value of every key of a Secret that is found, and its base64.
-    private static let keptValue: (text: String, encoded: String) = ("kept-password-0", "a2VwdC1wYXNzd29yZC0w")
+    private static let keptPassword: String = "kept-password-0"
 
     init(_ source: ChartSource, rendered: String) throws {
         self.source = source
@@ -116,19 +116,26 @@ struct InstallProbes {
     /// Without a lookup, every upgrade replaces the passwords that the chart generates.
     var looksUpSecrets: Bool { !secretLookups.isEmpty }
 
-    /// The Secret that is found has every key that the templates name.
+    /// The Secret that is found has every key that the templates name. Their value is a password, and then each word
+    /// with which the templates compare it.
     private func dependsOnSecrets(_ calls: [Site]) throws -> Bool {
-        func found(_ data: String) throws -> Fields? {
-            try fields(replacing: calls, by: "or (dict \"data\" (dict \(data)) \"metadata\" (dict))")?
+        func found(_ data: String, type: String) throws -> Fields? {
+            let secret: String = "\"data\" (dict \(data)) \"metadata\" (dict) \"type\" \"\(type)\""
+            return try fields(replacing: calls, by: "or (dict \(secret) \"items\" (list (dict \(secret))))")?
                 .filter { $0.key.kind != "Secret" }
         }
         let keys: [Substring] = templates.flatMap { template in
             template.text.matches(of: /"([\w.-]{1,40})"|\.data\.(\w+)/).compactMap { $0.1 ?? $0.2 }
         }
         let own: Fields = Self.fields(of: rendered).filter { $0.key.kind != "Secret" }
-        let data: String = Set(keys).sorted().map { "\"\($0)\" \"\(Self.keptValue.encoded)\"" }.joined(separator: " ")
-        guard let changed = try found(data) else { return try found("").map { Set($0.keys) != Set(own.keys) } ?? false }
-        return try differ(own, changed) { [Self.keptValue.text, Self.keptValue.encoded].contains(where: $0.contains) }
+        return try ([Self.keptPassword] + words(comparedWith: "\"Secret\"").map(\.text)).contains { value in
+            let encoded: String = Data(value.utf8).base64EncodedString()
+            let data: String = Set(keys).sorted().map { "\"\($0)\" \"\(encoded)\"" }.joined(separator: " ")
+            guard let changed = try found(data, type: value) else {
+                return try found("", type: value).map { Set($0.keys) != Set(own.keys) } ?? false
+            }
+            return try differ(own, changed) { [value, encoded].contains(where: $0.contains) }
+        }
     }
 
     private var templates: [SourceFile] { files.texts.filter { ("/" + $0.path).contains("/templates/") } }
@@ -175,7 +182,7 @@ struct InstallProbes {
     }
 
     /// A comparison through which a guessed name decides the objects. If the name reaches it through a variable or a
-    /// helper, the chart is rendered under each name that the comparison states.
+    /// helper, the chart is rendered under each name with which it may be compared.
     private func dependence(on name: Name) throws -> Site? {
         if let site = comparison(of: name.rawValue) { return site }
         let neutral: String = "unnamed"
@@ -185,49 +192,23 @@ struct InstallProbes {
             guard case .output(let text) = try named.template(values) else { return nil }
             return text
         }
-        let candidates: [(name: String, site: Site)] = comparedNames(with: name)
+        let candidates: [ComparedWords.Word] = words(comparedWith: name.rawValue)
         guard !candidates.isEmpty, let base = try text(under: neutral) else { return nil }
         let repeated: String = try text(under: neutral) ?? base
-        return try candidates.prefix(Self.singleTrials).first { candidate in
-            func renamed(_ text: String) -> Fields { Self.fields(of: text.replacing(neutral, with: candidate.name)) }
-            guard let named = try text(under: candidate.name) else { return false }
+        let decisive: ComparedWords.Word? = try candidates.first { candidate in
+            func renamed(_ text: String) -> Fields { Self.fields(of: text.replacing(neutral, with: candidate.text)) }
+            guard let named = try text(under: candidate.text) else { return false }
             return try differ(renamed(base), Self.fields(of: named), renamed(repeated))
-        }?.site
+        }
+        return decisive.map { Site(file: $0.file, range: $0.range) }
     }
 
-    /// The literals in comparisons that may see a name, and their parts before each hyphen.
-    private func comparedNames(with name: Name) -> [(name: String, site: Site)] {
-        func mentions(_ text: Substring, _ word: String) -> Bool {
-            TextBytes.has(word, in: String(text))
-                && text.ranges(of: word).contains { text[$0.upperBound...].first?.isLetter != true }
-        }
-        let helpers: [(name: String, body: Substring)] = templates.flatMap { template in
-            template.text.split(separator: "define \"").dropFirst().map { ("\"\($0.prefix { $0 != "\"" })\"", $0) }
-        }
-        var carriers: [String] = [name.rawValue]
-        while let next = helpers.first(where: { helper in
-            !carriers.contains(helper.name) && carriers.contains { mentions(helper.body, $0) }
-        }) {
-            carriers.append(next.name)
-        }
-        var found: [(name: String, site: Site)] = []
-        for template in templates where carriers.contains(where: { TextBytes.has($0, in: template.text) }) {
-            var visible: [String] = carriers
-            for action in template.text.matches(of: /\{\{([^}]*)\}\}/) {
-                guard visible.contains(where: { mentions(action.1, $0) }) else { continue }
-                if let variable = action.1.firstMatch(of: /(\$\w+)\s*:?=/)?.1 { visible.append(String(variable)) }
-                guard action.1.contains(/\b(eq|ne|has|hasPrefix|hasSuffix|contains|regexMatch)\s/) else { continue }
-                // The name and the arguments of a helper are not compared.
-                let operands: Substring = action.1.replacing(/(include|template) "[^"]*"|\(dict [^()]*\)/, with: "")
-                for literal in operands.matches(of: /"\^?-?([a-z0-9][a-z0-9-]*)\$?"/) {
-                    let parts: [Substring] = literal.1.split(separator: "-")
-                    let names: [String] = parts.indices.map { parts[...$0].joined(separator: "-") }
-                    let site = Site(file: template, range: action.range)
-                    found += names.filter { name in !found.contains { $0.name == name } }.map { ($0, site) }
-                }
-            }
-        }
-        return found
+    private func words(comparedWith unknown: String) -> [ComparedWords.Word] {
+        let defaults: [SourceFile] = files.texts.filter { ("/" + $0.path).hasSuffix("/values.yaml") }
+        let words = ComparedWords(
+            templates: templates, paths: files.paths.filter { !("/" + $0).contains("/templates/") },
+            values: values.compactMap(\.source) + defaults)
+        return Array(words.words(comparedWith: unknown).prefix(Self.singleTrials))
     }
 
     /// A template that compares the release's name or namespace with something, or uses it as a key. The usual helper

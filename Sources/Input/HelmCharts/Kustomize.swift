@@ -41,12 +41,18 @@ extension KustomizeBuild {
                 at: remote?.location ?? .start(of: file), "a remote base or file", "Rehearse downloads nothing",
                 instead: "run \(command) | rehearse -")
         }
+        let inputs: [SourceFile] = files.compactMap { try? SourceFile.read($0) }
+        // The name is not repeated, because it may be a password that was meant for `literals`.
         if message.contains("loading KV pairs"), let missing = message.firstMatch(of: /lstat (\S+): no such file/)?.1 {
+            let name: String = URL(filePath: String(missing)).lastPathComponent
+            let entry: InputLocation? = inputs.lazy.filter { $0.text.contains("Generator") }.compactMap { input in
+                input.text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+                    .firstIndex { $0.contains(name) }.map { InputLocation.file(input.path, line: $0 + 1, column: 1) }
+            }.first
             return Diagnostic(
-                at: .start(of: file), "\(missing) is missing", "a generator reads it",
+                at: entry ?? .start(of: file), "a file on this line is missing", "a generator reads it",
                 instead: "create it; any password in it will do")
         }
-        let inputs: [SourceFile] = files.compactMap { try? SourceFile.read($0) }
         let option: String? = Self.permissions.first { message.contains($0.words) }?.option
         return Diagnostic(
             at: .start(of: file), "kubectl kustomize failed", ProgramMessage.knownWords(of: message, files: inputs),

@@ -120,7 +120,11 @@ package struct Rendering {
         let values: [String] = (source.gitOps.map { ["\($0.kind) \($0.name)"] } ?? []) + source.valuesFiles
         let origin: String =
             values.isEmpty ? "its default values.yaml; add yours with -f FILE" : "the values of \(Phrase.list(values))"
-        note = PrintableText.line(of: "rendered the chart \(source.chart) with \(origin)")
+        let hasGuess: Bool = text.file.text.contains(HelmRelease.placeholder)
+        let guess: String =
+            hasGuess && source.release == nil
+            ? "; \(HelmRelease.placeholder) stands for your release: state it with --release" : ""
+        note = PrintableText.line(of: "rendered the chart \(source.chart) with \(origin)\(guess)")
     }
 }
 

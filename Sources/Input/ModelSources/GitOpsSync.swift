@@ -13,6 +13,8 @@ package struct GitOpsSync {
     /// The folder in the repository; nil for a chart from a registry.
     private let path: String?
     private let changes: [YAMLNode.Entry]
+    /// The sources of an Application that each deploy objects.
+    private var sources: [YAMLNode] = []
     private let file: String
 
     private static let fluxFields: Set<String> = [
@@ -40,6 +42,7 @@ package struct GitOpsSync {
             let sources: [YAMLNode] = application["sources"]?.elements ?? [application["source"]].compactMap(\.self)
             let folders: [String] = sources.compactMap { $0["path"]?.text }
             path = folders.count > 1 ? "." : folders.first
+            self.sources = sources.filter { $0["path"] != nil || $0["chart"] != nil }
             let fields: [YAMLNode.Entry] = sources.flatMap { $0.entries ?? [] }.filter { field in
                 let onlyRecurses: Bool = field.value.entries?.map(\.key) == ["recurse"]
                 return !Self.argoFields.contains(field.key) && !onlyRecurses
@@ -58,17 +61,28 @@ package struct GitOpsSync {
     package func change(to objects: [ListedObject]) -> (field: String, location: InputLocation)? {
         guard let path else { return nil }
         let folder: String? = localFolder(path)
-        if let folder, !Self.mayAffectServers(folder) { return nil }
+        let texts: [String]? = folder.flatMap(Self.textsAboutServers)
+        if texts?.isEmpty == true { return nil }
         let change: YAMLNode.Entry? = changes.first { field in
             switch field.key {
             case "targetNamespace": objects.contains { ($0.key.namespace ?? field.value.text) != field.value.text }
-            case "postBuild": objects.contains { $0.node.mentions("${") }
+            // The variable may be in the values of a HelmRelease, which its rendering no longer shows.
+            case "postBuild": objects.contains { $0.node.mentions("${") } || (texts ?? []).contains { $0.contains("${") }
             default: true
             }
         }
         if let change { return (change.key, change.keyLocation) }
+        if let absent = absentSource { return ("a source that is not in the input", absent.location) }
         let names: [String] = folder.flatMap { try? FileManager.default.contentsOfDirectory(atPath: $0) } ?? []
         return names.sorted().first { $0.hasPrefix(".argocd-source") }.map { ($0, .start(of: "\(folder ?? "")/\($0)")) }
+    }
+
+    /// A source that is deployed together with one that affects the servers, and whose folder is not there.
+    private var absentSource: YAMLNode? {
+        let folders: [String?] = sources.map { $0["path"]?.text.flatMap(localFolder) }
+        guard sources.count > 1, folders.contains(where: { $0.map { Self.textsAboutServers(in: $0) != [] } == true })
+        else { return nil }
+        return zip(sources, folders).first { $0.1 == nil && $0.0["chart"] == nil }?.0
     }
 
     /// The repository's root is some folder above its own file. Nil if the path is not there.
@@ -83,17 +97,16 @@ package struct GitOpsSync {
         return nil
     }
 
-    /// A folder of further Kustomizations or Applications counts too, because a change may pass through them.
-    private static func mayAffectServers(_ folder: String) -> Bool {
+    /// The files that may affect the servers; nil if the folder can't be read. Further Kustomizations or Applications
+    /// count too, because a change may pass through them.
+    private static func textsAboutServers(in folder: String) -> [String]? {
         let tree = FileTree(folder, limit: FoundFiles.fileLimit)
         let files: [String] =
             tree.files.map(tree.path) + tree.kustomizations.flatMap { KustomizeBuild(tree.path($0))?.files ?? [] }
-        return tree.problem != nil
-            || files.contains { file in
-                guard FoundFiles.mayHoldText(file), let text = try? SourceFile.read(file).text else { return false }
-                return ObjectUse.namesProduct(text)
-                    || ["NetworkPolicy", "kustomize.toolkit.fluxcd.io/", "kind: Application"].contains(
-                        where: text.contains)
-            }
+        guard tree.problem == nil else { return nil }
+        let words: [String] = ["NetworkPolicy", "kustomize.toolkit.fluxcd.io/", "kind: Application"]
+        return files.filter(FoundFiles.mayHoldText).compactMap { try? SourceFile.read($0).text }.filter { text in
+            ObjectUse.namesProduct(text) || words.contains(where: text.contains)
+        }
     }
 }

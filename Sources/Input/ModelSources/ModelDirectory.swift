@@ -76,6 +76,8 @@ package final class ModelDirectory {
     package var environment: YAMLNode? { chosen.environment }
     /// The workload file, which gives the size of the dataset.
     package var demand: SourceFile? { chosen.demand }
+    /// The folder's own workload file, if the user has named another one.
+    package var replacedDemand: SourceFile? { chosen.replacedDemand }
     /// The history of the load, as CSV.
     package var history: SourceFile? { found.history }
     /// Sorted by name.

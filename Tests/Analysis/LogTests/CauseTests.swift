@@ -27,6 +27,17 @@ extension AftermathTests {
         #expect(try !finder([leaving, missed] + replicas).incidents.isEmpty)
     }
 
+    @Test func serversThatHaveNeverRestartedHaveNoOldAddresses() throws {
+        let logs: [[String]] = (1...4).map { number in
+            [
+                "01.0 M No cluster configuration found, I'm \(String(repeating: "\(number)", count: 40))",
+                "01.1 M Ready to accept connections", "04.0 M Cluster state changed: ok",
+                "30.0 M Cluster state changed: fail",
+            ]
+        }
+        #expect(try finder(logs).finalStates.map(\.condition) == Array(repeating: .clusterDown, count: 4))
+    }
+
     @Test func aMasterThatImportedSlotsHasNotLeft() throws {
         let lines: [String] = [
             "10.0 M ConfigEpoch updated after importing slot 1", "20.0 M Cluster state changed: fail",

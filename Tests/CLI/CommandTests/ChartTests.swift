@@ -133,6 +133,28 @@ struct ChartTests {
         #expect(result.status == status && result.output.contains("--dry-run=server") == (status == 3), "\(result)")
     }
 
+    /// The stand-in for Helm adds a policy if its arguments have `shop`, or the chart's copy has that word in base64.
+    @Test(
+        "A guess decides nothing through variables, values, files or Secrets",
+        arguments: [
+            ("{{ $n := .Release.Namespace }}{{ if has $n .Values.strict }}{{ end }}", "state it with -n"),
+            (#"{{ if dig .Release.Namespace "on" false .Values.envs }}{{ end }}"#, "state it with -n"),
+            (#"{{ .Files.Get (printf "envs/%s.txt" .Release.Namespace) }}"#, "state it with -n"),
+            (#"{{ $s := lookup "v1" "Secret" "a" "b" }}{{ eq (b64dec $s.data.mode) "shop" }}"#, "--dry-run=server"),
+        ])
+    func comparedWords(template: String, remedy: String) throws {
+        let scratch = try Scratch()
+        try scratch.write("chart/templates/a.yaml", template + "\n")
+        try scratch.write("chart/values.yaml", "strict: [shop]\nenvs: {shop: {}}\n")
+        try scratch.write("chart/envs/shop.txt", "strict\n")
+        let policy: String = "printf -- '---\\nkind: NetworkPolicy\\nmetadata: {name: a}\\n'"
+        let matches: String = #"{ echo "$*"; cat "$word/templates/a.yaml"; } | grep -qE 'namespace=shop|c2hvcA=='"#
+        try scratch.write("more", "if \(matches); then \(policy); fi\n")
+        let line: String = "cat more >>bin/helm; \"$REHEARSE\" check nodes.yaml --chart chart -f v.yaml --verbose"
+        let result = try run(line, in: scratch)
+        #expect(result.prose.contains(remedy), "\(result)")
+    }
+
     @Test("diff takes two values files")
     func diff() throws {
         let scratch = try Scratch()

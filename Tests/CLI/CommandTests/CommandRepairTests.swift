@@ -11,6 +11,11 @@ import Testing
         return try #require((answer?["clusters"] as? [[String: Any]])?.first, "\(result.errors)")
     }
 
+    @Test func aChangedClusterGetsTheCommandsAndTheirRisks() throws {
+        let result = try Tool.run("what-if", "models/two-nodes-six-pods", "timeout=4s", "lose-worker", "--runs", "2")
+        #expect(result.prose.contains("is really off") && result.prose.contains("kubectl delete pod"), "\(result)")
+    }
+
     @Test func forceDeleteActsOnThePodsOfTheDeadWorker() throws {
         let repairs = try answer("lose-worker node=node1")["repairs"] as? [[String: Any]]
         #expect((repairs?.first?["steps"] as? [[String: Any]])?.map { $0["action"] as? String } == ["forceDelete"])
@@ -161,6 +166,55 @@ import Testing
         let steps = try #require(repair?["steps"] as? [[String: Any]])
         #expect(actions(steps).starts(with: ["takeover", "join"]) && steps[0]["losesKeys"] as? Bool == hasCopied)
         #expect(commands(steps[1]).hasPrefix("redis-cli -h ADDRESS-OF-KV-1 -p 7001 CLUSTER MEET"))
+    }
+
+    /// Server 3 has replaced server 0, which was moving slot 3300 to server 1. The bus has ports of its own.
+    @Test func aHalfOpenSlotIsReopened() throws {
+        let folder = try ScratchModel()
+        let states: [String] = [
+            "master,fail - 0 0 1 disconnected 3300",
+            "myself,master - 0 0 2 connected 5461-10922 [3300-<-\(Outage.id(0))]",
+            "master - 0 0 3 connected 10923-16383", "master - 0 0 7 connected 0-3299 3301-5460",
+            "slave \(Outage.id(1)) 0 0 2 connected", "slave \(Outage.id(2)) 0 0 3 connected",
+        ]
+        let lines: [String] = states.enumerated().map { "\(Outage.id($0)) 10.1.0.\($0 + 1):7000@17000 \($1)\n" }
+        try folder.write(lines.joined(), to: "nodes.txt")
+        let log: String = """
+            1:M 01 Jan 2027 12:00:00.000 * Node configuration loaded, I'm \(Outage.id(1))
+            1:M 01 Jan 2027 12:00:02.000 # Cluster state changed: ok
+            1:M 01 Jan 2027 12:10:00.000 * Marking node \(Outage.id(0)) as failing (quorum reached).
+            1:M 01 Jan 2027 12:10:00.000 # Cluster state changed: fail
+
+            """
+        try folder.write(log, to: "logs/kv-1.log")
+        let answer = try Tool.run(["replay", "\(folder.path)/logs", "\(folder.path)/nodes.txt", "-o", "json"]).object()
+        let repair = (answer["logs"] as? [String: Any])?["repair"] as? [String: Any]
+        let steps = try #require(repair?["steps"] as? [[String: Any]])
+        #expect(actions(steps).contains("reopenSlot") && !actions(steps).contains("takeover"))
+        #expect(commands(steps.first).contains("redis-cli -h 10.1.0.4 -p 7000 CLUSTER SETSLOT \"$SLOT\" MIGRATING"))
+    }
+
+    @Test func meetNamesABusPortThatIsNotTheDefault() throws {
+        let folder = try ScratchModel()
+        let slots: [String] = ["0-5460", "5461-10922", "10923-16383"]
+        let lines: [String] = (0..<6).map { number in
+            let state: String =
+                number < 3
+                ? "master - 0 0 \(number + 1) connected \(slots[number])"
+                : "slave \(Outage.id(number - 3)) 0 0 \(number - 2) connected"
+            return "\(Outage.id(number)) 10.1.0.\(number + 1):7000@7500 \(number == 0 ? "myself," : "")\(state)\n"
+        }
+        try folder.write(lines.joined(), to: "nodes.txt")
+        let log: String = """
+            1:S 01 Jan 2027 12:00:00.000 * Node configuration loaded, I'm \(Outage.id(5))
+            1:S 01 Jan 2027 12:00:02.000 # Cluster state changed: ok
+            1:M 01 Jan 2027 12:10:00.000 * No cluster configuration found, I'm \(Outage.id(6))
+            1:M 01 Jan 2027 12:10:00.010 * Ready to accept connections
+
+            """
+        try folder.write(log, to: "logs/kv-5.log")
+        let result = try Tool.run("replay", "\(folder.path)/logs", "\(folder.path)/nodes.txt")
+        #expect(result.prose.contains(/CLUSTER MEET 10\.1\.0\.\d 7000 7500/), "\(result)")
     }
 
     @Test func aWorkerIsUncordonedForItsPendingPods() throws {

@@ -27,6 +27,26 @@ struct DeployedObjectTests {
         #expect(found == (isUnknown ? ["kustomization/extra"] : []))
     }
 
+    @Test(arguments: [("${POLICY}", true), ("open", false)])
+    func fluxSubstitutesInTheValuesOfARelease(value: String, isUnknown: Bool) throws {
+        let spec: String = "path: ./kubernetes, postBuild: {substitute: {POLICY: strict}}"
+        let files: [String: String] = [
+            "sync.yaml": Ledger.object("Kustomization", spec, group: "kustomize.toolkit.fluxcd.io"),
+            "release.yaml": Ledger.object(
+                "HelmRelease", "chart: {spec: {chart: redis}}, values: {policy: '\(value)'}",
+                group: "helm.toolkit.fluxcd.io"),
+        ]
+        #expect(try unread(Ledger(), files).contains("kustomization/extra") == isUnknown)
+    }
+
+    @Test(arguments: [("{path: policies}", true), ("{path: kubernetes/web}", false), ("{ref: values}", false)])
+    func argoSourceOutsideTheInput(second: String, isUnknown: Bool) throws {
+        let sync: String = Ledger.object(
+            "Application", "sources: [{path: kubernetes}, \(second)]", group: "argoproj.io")
+        let found = try unread(Ledger(), ["sync.yaml": sync, "web/a.yaml": "kind: ConfigMap\nmetadata: {name: web}"])
+        #expect(found == (isUnknown ? ["application/extra"] : []))
+    }
+
     @Test(arguments: [false, true])
     func aPatchMattersBesideADumpOnlyForManifests(hasManifests: Bool) throws {
         let group: String = "kustomize.toolkit.fluxcd.io"

@@ -116,6 +116,8 @@ package struct ServerState {
         case (.standalone, _): membership = .standalone(entry)
         case (.created, .unknown): membership = .alone(entry)
         case (.loadedID, _): identity = entry
+        // After a restart, the state can be ok on the strength of nodes.conf alone.
+        case (.stateOk, .alone): (membership, wasMember, hasContact) = (.joined, true, true)
         case (.stateOk, _): (membership, wasMember) = (.joined, true)
         case (.stateFail, _), (.stillDown, .unknown): membership = .clusterDown(entry)
         case (.connecting, _), (.slotsImported, _), (.replicaCopied, .joined): (hasLostID, wasMember) = (false, true)

@@ -57,7 +57,10 @@ struct CapacityHeadline {
     }
     /// The worker resources that the verdict depends on, but whose size the input does not give.
     private var unknownResources: [CapacityPlan.Unknown] { plan.model.unknown(at: demand.largest(within: months)) }
-    private var monthsText: String { "\(Digits.shortest(months, 1)) month\(months == 1 ? "" : "s")" }
+    private var monthsText: String {
+        guard months >= 1 else { return Phrase.count(max(1, Int((months * 365.25 / 12).rounded())), "day") }
+        return "\(Digits.shortest(months, 1)) month\(months == 1 ? "" : "s")"
+    }
     private var peakText: String? {
         demand.peak.factor > 1 ? "at the peak of \(Phrase.factor(demand.peak.factor)) times the normal load" : nil
     }

@@ -75,10 +75,10 @@ package struct PlannedPatch {
             remarks = ["No single plan carries out the whole order: \(refusal.reason)."]
         }
         let patch = contents(of: folder)
-        if let option = reader.loaded.optionMissing(for: patch.files.map(\.text).joined(separator: "\n")) {
+        if let options = reader.loaded.optionsMissing(for: patch.files.map(\.text).joined(separator: "\n")) {
             throw UsageError(
                 "--patch writes nothing, because the fix would contain a name that Helm has made up: "
-                    + "render the chart with \(option) NAME")
+                    + "render the chart with \(options)")
         }
         try PatchFolder(path: folder).write(patch.files)
         return remarks + patch.summary

@@ -59,7 +59,7 @@ struct LogOverview {
             return "Back up the files of \(state.name) first: they may have the lost keys."
         case .resyncLoop:
             return "Raise client-output-buffer-limit replica and repl-timeout. rehearse capacity sizes them."
-        case _ where state.mayFailOver:
+        case _ where state.mayFailOver && finder.incidents.last?.obstacle != .lostQuorum:
             return "A failover may still come, so first wait, and check CLUSTER NODES."
         case .syncFails: return "Read the rest of that line, and the master's log of the same second."
         default: return nil

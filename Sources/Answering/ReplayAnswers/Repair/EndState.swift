@@ -15,6 +15,7 @@ struct EndState {
     private let shape: ClusterShape
     private let slots: [[ClosedRange<Int>]]
     private let memberIDs: [Int: String]
+    private let migrations: [ListedState.Migration]
     /// The servers look for each other at addresses that they no longer have.
     private let hasOldAddresses: Bool
     private let base: SystemModel
@@ -37,6 +38,7 @@ struct EndState {
             attachments: found.shards.enumerated().flatMap { index, shard in shard.replicas.map { _ in index } })
         slots = found.shards.map(\.slots)
         memberIDs = order.enumerated().reduce(into: [:]) { $0[$1.offset] = found.memberIDs[$1.element] }
+        migrations = loaded?.listedState.migrations ?? []
         hasOldAddresses =
             loaded?.model.evidence.hasStaleAddresses == true || states.contains { $0.condition == .oldAddresses }
         base = model
@@ -92,6 +94,7 @@ struct EndState {
     /// The simulation gives each master one range, and maps it back to the real slots.
     private var initialState: InitialClusterState {
         var state = InitialClusterState()
+        state.busPorts = base.initialState.busPorts
         guard knowsSlots else { return state }
         var next: Int = 0
         state.slots = slots.enumerated().map { index, ranges in
@@ -151,6 +154,13 @@ struct EndState {
             case .running: addTroubles(ofRunning: p, to: &changes)
             }
         }
+        func server(_ id: NodeName) -> Int? {
+            servers.indices.first { (memberIDs[$0] ?? servers[$0].id) == id.text }
+        }
+        for migration in migrations {
+            guard let source = server(migration.source), let target = server(migration.target) else { continue }
+            changes.openSlots[source] = target
+        }
         return changes
     }
 
@@ -192,6 +202,8 @@ struct EndState {
         var emptyOrphans: [Int] = []
         /// Replicas that call an address which their master no longer has.
         var misdirected: [Int] = []
+        /// The target of each source of an unfinished migration.
+        var openSlots: [Int: Int] = [:]
 
         /// The time after which Kubernetes schedules nothing on a lost worker, s.
         private static let timeToNotReady: Double = 60
@@ -199,6 +211,7 @@ struct EndState {
         @Sendable func apply(to control: RemoteControl) {
             func target(_ servers: [Int]) -> Target { .union(servers.map(Target.process)) }
             for p in orphans { control.configure(p) { $0.replicaNoFailover = true } }
+            for (source, target) in openSlots.sorted(by: <) { control.openSlot(from: source, to: target) }
             losingVolume.forEach(control.replaceVolume)
             if !lostWorkers.isEmpty {
                 control.perform(.crashNode(.union(lostWorkers.map(Target.node)), duration: nil))

@@ -28,7 +28,9 @@ struct AlternativeComparison {
     private var today: WhatIfSide.Results { tradeOffs.today }
 
     private var descriptions: EventDescriptions {
-        EventDescriptions(today: today, alternative: results, events: askedIDs, hasChange: question.hasChange)
+        EventDescriptions(
+            today: today, alternative: results, events: askedIDs, hasChange: question.hasChange,
+            isOneOfSeveral: question.changes.contains { $0.values.count > 1 })
     }
 
     /// The figures, their causes and the headline. `NextStep` draws the advice from them.

@@ -22,6 +22,8 @@ struct EventDescriptions {
     let events: [String]
     /// False if the question is about today's cluster alone.
     let hasChange: Bool
+    /// The question lists several values of a setting.
+    let isOneOfSeveral: Bool
 
     /// The row with these details, if it is that of a named event.
     func described(_ figure: DiffResult.Figure) -> DiffResult.Figure {
@@ -119,7 +121,7 @@ struct EventDescriptions {
             return [advice, intervention.risk].compactMap(\.self).joined(separator: " ")
         }
         // Commands for several events or clusters would hide the comparison.
-        let isAlone: Bool = events.count == 1 && !hasChange
+        let isAlone: Bool = events.count == 1 && !isOneOfSeveral
         let commands: [String] = isAlone ? event.remedy?.intervention?.commands ?? [] : []
         let repair: [AnswerNote] =
             event.repair.map { isAlone ? $0.notes : [$0.summary] } ?? commands.map { AnswerNote(.now, "", command: $0) }

@@ -165,10 +165,11 @@ struct CapacityCommand: ParsableCommand {
         if !from.isEmpty { request.measure = measure }
         let (answer, conditions) = try request.answer()
         var result = answer.result
-        result.patch = patch.folder
-        try output.emit(result) { _, stream in stream.write(JUnit.text(of: conditions)) }
-        work.report(options)
-        try patch.write(answer.patch)
+        try patch.write(answer.patch) { folder in
+            result.patch = folder
+            try output.emit(result) { _, stream in stream.write(JUnit.text(of: conditions)) }
+            work.report(options)
+        }
         if Interruption.isRequested {
             Console.error("interrupted: the results under load and for the largest load are incomplete")
             throw ExitCode(Interruption.exitStatus)

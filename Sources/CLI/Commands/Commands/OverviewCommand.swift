@@ -123,10 +123,11 @@ struct OverviewCommand: ParsableCommand {
                 OverviewText.eventLines(of: cluster, settings: options.system.overrides, width: Console.width).map(
                     Console.render))
         }
-        answer.result.patch = patch.folder
-        try show(answer.result, on: screen)
-        work.report(survey.options)
-        try patch.write(answer.patch)
+        try patch.write(answer.patch) { folder in
+            answer.result.patch = folder
+            try show(answer.result, on: screen)
+            work.report(survey.options)
+        }
         guard answer.isComplete else {
             Console.error("interrupted: the answer covers only what was simulated so far")
             throw ExitCode(Interruption.exitStatus)

@@ -22,13 +22,20 @@ struct PatchOptions: ParsableArguments {
         }
     }
 
-    /// Writes the whole patch or nothing, and lists its contents on standard error.
-    func write(_ patch: PlannedPatch?) throws {
-        guard let folder, let patch else { return }
+    /// Writes the whole patch or nothing, shows the answer, and then lists the contents or the reason for a refusal.
+    ///
+    /// - Parameter showAnswer: gets the folder only if it was written.
+    func write(_ patch: PlannedPatch?, showAnswer: (String?) throws -> Void) throws {
+        guard let folder, let patch else { return try showAnswer(nil) }
         // The simulation that refuses a harmful rollout may have been cut short.
-        guard !Interruption.isRequested else { return Console.error("--patch: interrupted, so nothing was written") }
-        guard !patch.isEmpty else { return Console.error("--patch: the plan has no steps, so nothing was written") }
+        guard !Interruption.isRequested, !patch.isEmpty else {
+            let reason: String = Interruption.isRequested ? "interrupted" : "the plan has no steps"
+            try showAnswer(nil)
+            return Console.error("--patch: \(reason), so nothing was written")
+        }
         ExitDeadline.lift()
-        for line in try patch.write(to: folder) { Console.error(line) }
+        let contents = Result<[String], any Error> { try patch.write(to: folder) }
+        try showAnswer((try? contents.get()) == nil ? nil : folder)
+        for line in try contents.get() { Console.error(line) }
     }
 }

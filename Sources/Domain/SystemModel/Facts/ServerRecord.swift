@@ -122,12 +122,12 @@ extension SystemModel {
         return servers[server].writeRefusal.value
     }
 
-    /// The shards from which this master is importing a slot that a failover of either side would leave half open.
-    ///
     /// Valkey 8 and later follow the source of a migration to its new master.
+    package var replicatesOpenSlots: Bool { engine.version.product == .valkey && engine.version.major >= 8 }
+
+    /// The shards from which this master is importing a slot that a failover of either side would leave half open.
     package func blockingImports(of server: Int) -> [Int] {
-        let followsFailover = engine.version.product == .valkey && engine.version.major >= 8
-        guard server < shape.masters, !followsFailover else { return [] }
+        guard server < shape.masters, !replicatesOpenSlots else { return [] }
         return servers[server].importsFrom.value
     }
 

@@ -61,6 +61,10 @@ package enum ModelReader {
         loaded.warnings = overrideWarnings.all(of: userOverrides) + loaded.warnings
         loaded.warnings += recordings.compactMap { $0.warning(for: loaded.model) }
         loaded.today = input.today
+        // Another workload does not undo what the servers have needed.
+        if demand?.observed.servers.isEmpty == true, let replaced = directory.replacedDemand {
+            demand?.observed.servers = DemandReader.read(replaced, DiagnosticLog()).observed.servers
+        }
         demand?.observed.addForks(ofEarlierImport: directory.reports)
         loaded.demand = demand?.advanced(to: input.today)
         let replies = WorkloadReplies(directory, model: loaded.model, isResized: file.isResized)

@@ -38,18 +38,18 @@ extension LoadedModel {
         }
     }
 
-    /// The option that must replace one of Helm's placeholders before a text can be a fix; nil if it has none.
-    package func optionMissing(for text: String) -> String? {
+    /// The options that must replace Helm's placeholders before a text can be a fix; nil if it has none.
+    package func optionsMissing(for text: String) -> String? {
         let workloads: [YAMLNode] = editable.workloads.map(\.node)
         guard !hasDump else { return nil }
         // Helm's annotation has the same words as its placeholder.
-        if workloads.contains(where: { $0.mentions(HelmRelease.placeholder) }),
-            text.replacing("meta.helm.sh/" + HelmRelease.placeholder, with: "").contains(HelmRelease.placeholder)
-        {
-            return "--release"
-        }
+        let hasRelease: Bool =
+            workloads.contains { $0.mentions(HelmRelease.placeholder) }
+            && text.replacing("meta.helm.sh/" + HelmRelease.placeholder, with: "").contains(HelmRelease.placeholder)
         let isGuessed: Bool = generatedTexts.contains { $0.isOfChart && $0.namespace == nil } && !statesNamespace
-        return isGuessed && text.contains(/\.default\.svc|(?i:namespace)"?[:=] ?"?default\b/) ? "--namespace" : nil
+        let hasNamespace: Bool = isGuessed && text.contains(/\.default\.svc|(?i:namespace)"?[:=] ?"?default\b/)
+        let options: [String] = (hasRelease ? ["--release NAME"] : []) + (hasNamespace ? ["--namespace NAME"] : [])
+        return options.isEmpty ? nil : options.joined(separator: " ")
     }
 
     /// Whether the input states the servers' namespace. If not, the user chooses it with `kubectl -n`.

@@ -25,6 +25,7 @@ struct ChosenFiles {
 
     var environment: YAMLNode? { candidates.environments.winner?.value }
     var demand: SourceFile? { candidates.demands.winner?.value }
+    var replacedDemand: SourceFile? { candidates.replacedDemand ?? candidates.demands.losers.first?.value }
     var listingFile: SourceFile? { candidates.listings.winner?.value }
     private var root: ModelRoot { texts.root }
 

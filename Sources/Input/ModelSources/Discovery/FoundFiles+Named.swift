@@ -141,6 +141,7 @@ extension FoundFiles {
         for replaced in candidates.demands.all where texts.files[replaced.path]?.text == replaced.value.text {
             texts.files[replaced.path] = nil
         }
+        candidates.replacedDemand = candidates.demands.winner?.value
         candidates.demands = FileCandidates()
         if let file = texts.source(at: path, isNamed: true, log) { candidates.demands.add(file, file.path, .named) }
     }

@@ -30,6 +30,8 @@ struct FoundFiles {
         var environments = FileCandidates<YAMLNode>()
         var configurations = FileCandidates<SourceFile>()
         var demands = FileCandidates<SourceFile>()
+        /// The workload file that `--demand` has replaced.
+        var replacedDemand: SourceFile?
         /// The output of CLUSTER NODES.
         var listings = FileCandidates<SourceFile>()
         /// Pasted output of CONFIG GET for all directives, converted to redis.conf.

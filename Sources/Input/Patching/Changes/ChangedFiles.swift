@@ -373,8 +373,8 @@ package struct ChangedFiles: Sendable {
         lines += directEdits.lines(template: template)
         lines += added.keys.sorted().map { "# --patch FOLDER writes FOLDER/\($0)" }
         lines += omissions.flatMap { ["# by hand: \($0.why)"] + $0.lines }
-        guard let option = loaded.optionMissing(for: lines.joined(separator: "\n")) else { return lines }
-        return ["# add \(option) NAME to see this change, which contains that name"]
+        guard let options = loaded.optionsMissing(for: lines.joined(separator: "\n")) else { return lines }
+        return ["# add \(options) to see this change, which contains that name"]
     }
 }
 

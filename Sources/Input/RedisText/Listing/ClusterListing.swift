@@ -187,6 +187,9 @@ package struct ClusterListing {
                 InitialClusterState.Endpoint(ip: $0.address.ip, port: $0.address.port)
             }
         }
+        for address in view.nodes.map(\.address) where address.busPort != address.port + NodeAddress.busPortOffset {
+            initialState.busPorts["\(address.ip):\(address.port)"] = address.ip.isEmpty ? nil : address.busPort
+        }
         initialState.slots = slots.ranges
         initialState.renumberedSlots = slots.renumbered
         initialState.unownedSlots = slots.unowned

@@ -147,6 +147,17 @@ extension RemoteControl {
     /// The server starts with a new ID the next time, but with its data.
     package func loseNodesConf(of p: Int) { simulation.storage.lose(.identity, of: p) }
 
+    /// Opens a slot between two servers. One that is a replica has been replaced as a master since.
+    package func openSlot(from source: Int, to target: Int) {
+        let model: SystemModel = simulation.model
+        func part(_ p: Int) -> Int? { model.initialState.part(ofMaster: model.shape.master(of: p) ?? p) }
+        guard !model.replicatesOpenSlots, let own = part(source), own != part(target) else { return }
+        beginCall()
+        simulation.faults.openSlots.append(
+            OpenSlot(part: own, source: source, target: target, partOfTarget: part(target)))
+        simulation.servingChanged(at: simulation.now)
+    }
+
     /// The server refuses writes from now on, because it can't save.
     package func failSaves(of p: Int) {
         beginCall()

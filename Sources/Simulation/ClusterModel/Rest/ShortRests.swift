@@ -69,13 +69,26 @@ extension ClusterSimulation {
     /// then answers pings, but sends none, opens no links and notices no timeouts.
     private func hasHeardFromAll(_ p: Int) -> Bool {
         (0..<count).allSatisfy { q in
-            guard q != p, !isAway(q) else { return true }
+            guard q != p else { return true }
             let index = nodes[p].table.index(of: processes[q].nodeID)
+            if isAway(q) { return index == noPeer || !mayLearnAddress(of: nodes[p].table.peers[Int(index)]) }
             guard index != noPeer, nodes[p].currentEpoch == nodes[q].currentEpoch else { return false }
             let known = nodes[p].table.peers[Int(index)]
             let actual = ownEntry(of: q)
             return known.address == network.addresses[q] && known.slots == actual.slots
                 && (known.isMaster == actual.isMaster || isDemotedAndStopping(q))
+        }
+    }
+
+    /// Gossip corrects the address of a suspect, if its sender has another one and does not suspect it.
+    private func mayLearnAddress(of peer: Peer) -> Bool {
+        guard peer.flags.has(.failing) else { return false }
+        return (0..<count).contains { sender in
+            guard !isAway(sender) else { return false }
+            let index = nodes[sender].table.index(of: peer.id)
+            guard index != noPeer else { return false }
+            return nodes[sender].table.peers[Int(index)].address != peer.address
+                && !nodes[sender].table.peers[Int(index)].flags.has(.failing)
         }
     }
 
@@ -96,6 +109,7 @@ extension ClusterSimulation {
                 if lacksOnlyDemotion(peer, q), nodes[p].currentEpoch == nodes[q].currentEpoch { continue }
             } else if !peer.ownsSlots {
                 if peer.flags.has(.fail) || exists && peer.flags.has(.pfail) && hasFailedForNow(q, besides: p) {
+                    if mayLearnAddress(of: peer) { return nil }
                     continue
                 }
             }

@@ -61,6 +61,12 @@ struct KustomizeTests {
         #expect(try check("app", ["kustomization.yaml": own]).text.contains("Rehearse downloads nothing"))
     }
 
+    @Test(arguments: ["files", "envs"]) func aMissingFileIsNamedByItsLine(field: String) throws {
+        let own: String = "resources: [servers.yaml]\nsecretGenerator: [{name: a, \(field): [pin=hunter2]}]"
+        let text: String = try check("app", ["kustomization.yaml": own]).text
+        #expect(text.contains("kustomization.yaml:2:1: a file on this line is missing") && !text.contains("hunter"))
+    }
+
     @Test func anErrorShowsNoLiteral() throws {
         let own: String = "resources: [servers.yaml]\nsecretGenerator: [{name: a, literals: [pin=hunter2, swordfish]}]"
         let text: String = try check("app", ["kustomization.yaml": own]).text
