@@ -67,7 +67,8 @@ package struct GitOpsSync {
             switch field.key {
             case "targetNamespace": objects.contains { ($0.key.namespace ?? field.value.text) != field.value.text }
             // The variable may be in the values of a HelmRelease, which its rendering no longer shows.
-            case "postBuild": objects.contains { $0.node.mentions("${") } || (texts ?? []).contains { $0.contains("${") }
+            case "postBuild":
+                objects.contains { $0.node.mentions("${") } || (texts ?? []).contains { $0.contains("${") }
             default: true
             }
         }
