@@ -25,7 +25,7 @@ struct PatchOptions: ParsableArguments {
     /// Writes the whole patch or nothing, shows the answer, and then lists the contents or the reason for a refusal.
     ///
     /// - Parameter showAnswer: gets the folder only if it was written.
-    func write(_ patch: PlannedPatch?, showAnswer: (String?) throws -> Void) throws {
+    func write(_ patch: PlannedPatch?, showAnswer: (String?) throws -> Void = { _ in }) throws {
         guard let folder, let patch else { return try showAnswer(nil) }
         // The simulation that refuses a harmful rollout may have been cut short.
         guard !Interruption.isRequested, !patch.isEmpty else {
