@@ -115,7 +115,7 @@ package struct RepairSearch: Sendable {
         while control.elapsedSeconds < deadline, !world.isAbandoned {
             let absences: [Absence] = control.conditions.compactMap(\.absence).filter { $0.reason != .notMember }
             let isBusy: Bool =
-                absences.contains { $0.outlook == .returning } || world.hasStoppingServer
+                absences.contains { $0.outlook == .returning } || world.hasStoppingServer || world.hasBootingWorker
                 || world.hasRestartedServer(within: Self.delay / 3)
             let mayStillBreak: Bool = control.elapsedSeconds * 1e9 < Double(damage.scenario.horizon)
             guard (isBusy && !world.isInLoop) || (mayStillBreak && absences.isEmpty && !world.refusesWrites) else {

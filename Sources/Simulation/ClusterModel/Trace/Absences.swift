@@ -10,8 +10,11 @@ extension ClusterSimulation {
 
     /// Some server is in a step of its return that ends by itself, or its worker is booting.
     package var hasReturningServer: Bool {
-        let isBooting: Bool = pods?.workers.contains { now < $0.awayUntil && $0.awayUntil < Self.never } ?? false
-        return isBooting || (0..<count).contains { absence(of: $0)?.outlook == .returning }
+        hasBootingWorker || (0..<count).contains { absence(of: $0)?.outlook == .returning }
+    }
+
+    package var hasBootingWorker: Bool {
+        pods?.workers.contains { now < $0.awayUntil && $0.awayUntil < Self.never } ?? false
     }
 
     /// Some server starts its load or its full resync over and over, so the cluster will never settle.

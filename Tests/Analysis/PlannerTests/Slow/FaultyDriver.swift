@@ -75,10 +75,13 @@ final class FaultyDriver: RolloutDriver {
     func inspect(_ inspection: Inspection) throws(CallFailure) -> Inspection.Result { try base.inspect(inspection) }
 
     /// As a user would after a stop: puts the setting in the files, and corrects the servers that lack it.
-    func followRemedy() throws {
-        guard hasRuntimeSetting else { return }
+    ///
+    /// - Returns: false if a server is still starting, so that it may have read the old files, and can't be corrected.
+    func followRemedy() throws -> Bool {
+        guard hasRuntimeSetting else { return true }
         base.addToFiles(Self.runtimeDirective, value: "KEA")
         try setAtRunTime()
+        return !truth.servers.contains { $0.pod != nil && $0.status == nil }
     }
 
     private func setAtRunTime() throws(CallFailure) {

@@ -172,8 +172,16 @@ private struct RolloutTrial {
         checkOriginalState()
     }
 
+    /// If the remedy has missed a server, the controller is right to stop for it once more.
     private func run(_ progress: RolloutProgress, patience: Double = 600) -> RolloutRunner.Ending {
-        try? driver.followRemedy()
+        let isRemedied: Bool = (try? driver.followRemedy()) ?? true
+        let ending: RolloutRunner.Ending = resume(progress, patience: patience)
+        guard !isRemedied, case .stopped = ending, let saved = try? driver.restart() else { return ending }
+        _ = try? driver.followRemedy()
+        return resume(saved, patience: patience)
+    }
+
+    private func resume(_ progress: RolloutProgress, patience: Double) -> RolloutRunner.Ending {
         let resumed = RolloutController(plan, progress: progress)
             .resumed(on: driver.truth, hasForeignChanges: driver.base.hasForeignChange)
         var controller = RolloutController(plan, progress: resumed)

@@ -203,7 +203,7 @@ struct ChangeTests {
             .replacing(/redis-([0-5]), labels: \{/) { "\($0.0)controller-revision-hash: \($0.1 < "4" ? "a" : "b"), " }
         try cluster.scratch.write("updated.yaml", updated)
         try cluster.scratch.write("paused.yaml", paused)
-        let gate = "--no-advice --quiet --fail-on delete-master:2s"
+        let gate = "--set data=100Mi --no-advice --quiet --fail-on delete-master:2s"
         #expect(try cluster.run("updated.yaml nodes.txt \(gate)").status == 0)
         let result = try cluster.run("paused.yaml nodes.txt \(gate)")
         #expect(result.status == 2, "\(result)")

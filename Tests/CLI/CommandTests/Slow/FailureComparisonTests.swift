@@ -52,13 +52,15 @@ struct FailureComparisonTests {
 
     @Test func savedOverviewsOfOneClusterAreNotWorse() throws {
         let scratch = try Scratch()
-        for seed in 1...2 {
+        let seeds: ClosedRange<Int> = 1...5
+        for seed in seeds {
             let words: String = "--set workers=3 --set timeout=15s --no-advice --seed \(seed) -o json"
             try scratch.write("\(seed).json", Tool.run([Tool.twoNodes] + words.spacedWords).output)
         }
-        for files in ["1.json 2.json", "2.json 1.json"] {
-            let result: Tool.Result = try Tool.shell("\"$REHEARSE\" diff \(files) --fail-on worse", in: scratch.url)
-            #expect(result.status == 3 && result.prose.contains("may fail by chance"), "\(result)")
+        let results: [Tool.Result] = try seeds.dropFirst().flatMap { ["1.json \($0).json", "\($0).json 1.json"] }.map {
+            try Tool.shell("\"$REHEARSE\" diff \($0) --fail-on worse", in: scratch.url)
         }
+        #expect(results.allSatisfy { $0.status == 3 }, "\(results)")
+        #expect(results.contains { $0.prose.contains("may fail by chance") }, "\(results)")
     }
 }

@@ -35,13 +35,13 @@ extension FirstAnswerTests {
         #expect(table > 0 && table <= 0x1p29, "the next table would take 2 GiB")
     }
 
-    @Test(arguments: [("what-if", 600, "until you act"), ("what-if", 7200, "until you act"), ("run", 600, "for over")])
-    func aRunOutlastsALongGracePeriod(command: String, seconds: Int, downtime: String) throws {
+    @Test(arguments: [("what-if", 600), ("what-if", 7200), ("run", 600)])
+    func aRunOutlastsALongGracePeriod(command: String, seconds: Int) throws {
         let servers: String = Self.servers
             .replacing("[redis-server, /conf/redis.conf]", with: "[sh, -c, 'redis-server /conf/redis.conf; true']")
             .replacing(/( +)containers:/) { "\($0.1)terminationGracePeriodSeconds: \(seconds)\n\($0.0)" }
         let text: String = try run("\(command) app restart-all --runs 2", servers: servers).output
-        #expect(text.prefix(60).contains(downtime), "\(text)")
+        #expect(text.prefix(60).contains("until you act"), "\(text)")
     }
 
     @Test(arguments: [

@@ -45,7 +45,7 @@ struct ImportTests {
         #expect(!FileManager.default.fileExists(atPath: mine))
         try scratch.write("mine/environment.yaml", "")
         let refused = try Tool.run("import", "127.0.0.1:1", "-o", mine)
-        #expect(refused.status == 1 && refused.errors.contains("not empty; --force replaces"), "\(refused.errors)")
+        #expect(refused.status == 1 && refused.errors.contains("not empty; --force refreshes"), "\(refused.errors)")
     }
 
     @Test(

@@ -7,11 +7,14 @@ import Testing
 struct OrderCommandTests {
     @Test(
         "The answer fits on one screen",
-        arguments: ["two-nodes-six-pods", "growing-shop --in 12months", "session-cache"])
+        arguments: [
+            "two-nodes-six-pods", "two-nodes-six-pods --set demand.keys=400k", "growing-shop --in 12months",
+            "session-cache",
+        ])
     func screen(model: String) throws {
         let run = try Tool.shell("COLUMNS=110 \"$REHEARSE\" capacity models/\(model) --runs 2", in: Tool.package)
         #expect(run.output.count { $0 == "\n" } <= 30 && run.output.contains("\nNext "), "\(run)")
-        guard model == "two-nodes-six-pods" else { return }
+        guard model.hasSuffix("400k") else { return }
         #expect(run.output.replacing(/\s+/, with: " ").contains(/Alternative: [^)]*more downtime in/), "\(run)")
     }
 

@@ -12,7 +12,7 @@ struct OverviewAdviceTests {
         for text in [action.title, action.risk, event.consequence] { #expect(text?.contains("node") == false) }
         #expect(action.bySubject?.map(\.subject) == ["node1", "node2"])
         func deletedPods(_ worker: String) throws -> [String] {
-            let script: [String] = ["kubectl() { echo \"$@\"; }", "AFFECTED=\(worker)"] + action.commands
+            let script: [String] = ["kubectl() { [ $1 != delete ] || echo \"$@\"; }", "AFFECTED=\(worker)"] + action.commands
             let output: String = try Tool.shell(script.joined(separator: "\n")).output
             return output.matches(of: /redis-app-\d/).map { String($0.output) }
         }

@@ -19,11 +19,12 @@ struct PatchScriptTests {
     func bareHosts() throws {
         let scratch = try Scratch()
         try scratch.write("nodes.txt", Self.listing(of: 3))
+        try scratch.write("redis.conf", "cluster-enabled yes\n")
         let result = try Tool.shell(
             """
-            "$REHEARSE" run nodes.txt lose-host --replications 14 --patch fix >/dev/null 2>&1
-            "$REHEARSE" check nodes.txt --fail-on problem >/dev/null 2>&1; echo "before $?"
-            "$REHEARSE" check nodes.txt fix --fail-on problem >/dev/null 2>&1; echo "after $?"
+            "$REHEARSE" run nodes.txt redis.conf lose-host --runs 14 --patch fix >/dev/null 2>&1
+            "$REHEARSE" check nodes.txt redis.conf --fail-on problem >/dev/null 2>&1; echo "before $?"
+            "$REHEARSE" check nodes.txt redis.conf fix --fail-on problem >/dev/null 2>&1; echo "after $?"
             cat fix/rehearse.plan; cat fix/* | grep -c kube
             """, in: scratch.url)
         #expect(result.output.hasPrefix("before 2\nafter 0\n") && result.output.hasSuffix("}\n0\n"), "\(result)")

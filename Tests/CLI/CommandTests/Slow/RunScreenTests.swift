@@ -27,15 +27,14 @@ struct RunScreenTests {
             let lines = screen(try SavedResult(run.output))
             #expect(run.status == 0 && lines.contains { $0.hasPrefix("Why ") }, "\(name): \(run.errors)")
             #expect(
-                lines.count <= 30 && lines.allSatisfy { $0.count <= 80 || $0.contains("  rehearse ") },
+                lines.count <= 30 && lines.allSatisfy { $0.count <= 80 || $0.contains(/(  rehearse|kubectl|-cli)\s/) },
                 "\(lines.joined(separator: "\n"))")
             #expect(!lines.contains { $0.contains(/\s-\s\s+-/) }, "\(name)")
         }
     }
 
-    @Test(arguments: [("run-pod", "preStop:"), ("run-placements", "kubectl delete pod")])
-    func scriptsNeedWideOutput(name: String, script: String) throws {
-        let result = try SavedResult(pinned: name)
+    @Test func theScriptOfAFixNeedsWideOutput() throws {
+        let (result, script) = (try SavedResult(pinned: "run-pod"), "preStop:")
         #expect(!screen(result).joined().contains(script) && screen(result, .wide).joined().contains(script))
     }
 

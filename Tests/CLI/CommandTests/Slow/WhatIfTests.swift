@@ -36,10 +36,10 @@ struct WhatIfTests {
         ("appendonly=no nfs-stall for=2m", ["no longer survives", "WORSE kill-master", "keys are lost"]),
         ("require-full-coverage=no freeze-master", ["better shards down at once 3 of 3 1 of 3"]),
         ("require-full-coverage=no lose-worker -o wide", ["shards down at once 3 of 3 3 of 3"]),
-        ("reboot node2", ["reboot-worker node=node2 stops writes"]),
+        ("reboot node2", ["reboot-worker node=node2 stops writes", "CLUSTER REPLICATE"]),
         ("nfs-stall for=20m", ["stops writes for 20 min"]),
         ("storage=local nfs-stall for=1m", ["better nfs-stall for=1m 58 s can't happen"]),
-        ("zones=3 lose-zone", ["better lose-zone", "each zone needs one"]),
+        ("zones=3 lose-zone -o wide", ["whether the NFS server is in that zone", "each zone needs one"]),
         ("anti-affinity=required", ["needs six workers, and you have two", "anti-affinity=required workers=6"]),
         ("data=20GB memory=4Gi", ["can't run", "Why The memory of node1", "rehearse capacity"]),
         ("workers=4 storage=none replicas=2 version=valkey:9 timeout=1s cpu=1 traffic=2x", ["WORSE drain"]),
@@ -49,7 +49,7 @@ struct WhatIfTests {
         let lines = result.output.dropLast().split(separator: "\n", omittingEmptySubsequences: false)
         #expect(result.status == 0, "\(result.errors)")
         let width: Int = words.hasSuffix("wide") ? 120 : 80
-        #expect(lines.allSatisfy { $0.count <= width || $0.hasPrefix("Next") }, "\(result.output)")
+        #expect(lines.allSatisfy { $0.count <= width || $0.contains(/(rehearse|kubectl)\s/) }, "\(result.output)")
         for phrase in phrases { #expect(result.output.replacing(/\s+/, with: " ").contains(phrase)) }
     }
 

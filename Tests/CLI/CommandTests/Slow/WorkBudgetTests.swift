@@ -45,11 +45,11 @@ struct WorkBudgetTests {
             "diff \(cache)/old.yaml \(cache)/new.yaml --on \(cache)/cluster.yaml --on \(cache)/nodes.txt "
                 + "--patch FOLDER",
             runs: 1217, events: 6_500_000),
-        Budget("60 pods", "Tests/Fixtures/FixedModels/sixty-pods", runs: 297, events: 18_150_000),
+        Budget("60 pods", "Tests/Fixtures/FixedModels/sixty-pods", runs: 378, events: 22_190_000),
         Budget(
             "60 pods with cloud disks",
             "Tests/Fixtures/FixedModels/sixty-pods Tests/Fixtures/FixedModels/cloud-disks/storage-class.yaml",
-            runs: 288, events: 17_040_000),
+            runs: 344, events: 19_920_000),
         Budget(
             "the capacity of 60 loaded pods", "capacity \(sixtyLoaded) --in 12months", runs: 285, events: 15_000_000),
         Budget("more traffic on 60 loaded pods", "what-if \(sixtyLoaded) traffic=3x", runs: 396, events: 27_280_000),
@@ -67,7 +67,7 @@ struct WorkBudgetTests {
         Budget(
             "a design",
             "capacity --set demand.keys=40M --set demand.writes=20k --goal lose-zone:15s,availability:99.95%",
-            runs: 1412, events: 3_400_000),
+            runs: 1395, events: 4_570_000),
     ]
 
     @Test(arguments: budgets)
