@@ -16,21 +16,20 @@ let layers: [String: [String]] = [
     ],
     "Input": [
         "SavedText", "ContainerScripts", "InputFields", "RedisText", "Manifests", "Settings", "ModelSources",
-        "PodAnalysis", "ModelFile", "Scenarios", "Patching", "HelmCharts", "LogExports",
+        "PodAnalysis", "ModelFile", "Scenarios", "Patching", "HelmCharts",
     ],
-    "Simulation": ["ClusterModel", "Clients", "Experiments", "LoadSimulator", "RolloutSimulation"],
+    "Simulation": ["ClusterModel", "Clients", "Experiments", "RolloutSimulation"],
     "Analysis": [
-        "Assessment", "Availability", "Studies", "Planning", "Findings", "Capacity", "Dataset", "Design", "Replay",
-        "Alternatives", "FieldChanges", "Sizing", "LogIncidents", "LogReplay", "FixChoice",
+        "Assessment", "Availability", "Studies", "Planning", "Findings", "Capacity", "Dataset", "Replay",
+        "Alternatives", "Sizing", "LogIncidents",
     ],
-    "Output": ["Results", "Reports"],
+    "Output": ["Documents"],
     "Answering": [
-        "Requests", "SceneCapture", "PatchFolders", "DesignFolders", "SafeChanges", "ClusterAnswers", "CapacityAnswers",
+        "Requests", "PatchFolders", "ClusterAnswers", "CapacityAnswers",
         "WhatIfAnswers", "ReplayAnswers",
     ],
     "Live": [
-        "RESP", "RedisClient", "LiveCluster", "LiveModel", "LiveCapacity", "FlightRecorder",
-        "StatusServer", "RequestTap", "Lab", "Watch", "Apply",
+        "RESP", "RedisClient", "LiveCluster", "LiveModel", "FlightRecorder", "RequestTap", "Lab", "Watch", "Apply",
     ],
     "CLI": ["Commands", "rehearse"],
     "Tools": ["rehearse-bench", "measure-capacity", "CapacityChecks"],
@@ -180,7 +179,7 @@ let package = Package(
         // Observations of a live cluster, as a value and as a file of JSON lines.
         specialised("Recording", ["JSON", "RedisCluster"]),
         // Parses saved or pasted text into trees with source positions, or reports errors by line.
-        optimised("SavedText", ["CCrypto", "CYAML", "RedisCluster"]),
+        optimised("SavedText", ["CCrypto", "CYAML", "LogLines", "RedisCluster"]),
         // Traces a container's commands to the servers that they start and the files that they write.
         module("ContainerScripts", ["Kubernetes", "SavedText"]),
         // The parts that all readers share: fields, units, notes and findings.
@@ -227,7 +226,7 @@ let package = Package(
                 "DiscreteEvent", "InputFields", "Kubernetes", "ModelFile", "ModelSources", "Parallelism", "Quantities",
                 "RedisCluster", "RedisText", "SavedText", "Settings", "Survival", "SystemModel",
             ]),
-        // Writes changes into a model's files, and compares two models.
+        // Writes changes into a model's files.
         module(
             "Patching",
             [
@@ -238,19 +237,12 @@ let package = Package(
         module(
             "HelmCharts",
             ["InputFields", "Manifests", "ModelFile", "ModelSources", "OperatingSystem", "SavedText", "Wording"]),
-        // Static checks of a model: one small file per finding, and one list of them all.
+        // Static checks of a model, with one small file per finding, and of the fields that differ between two.
         module(
             "Findings",
             [
                 "DiscreteEvent", "InputFields", "Kubernetes", "Manifests", "ModelFile", "PodAnalysis", "Randomness",
                 "RedisCluster", "Runbook", "SavedText", "Scenarios", "Settings", "Survival", "SystemModel", "Wording",
-            ]),
-        // Lists the fields that differ between two versions of a cluster, and classifies each.
-        module(
-            "FieldChanges",
-            [
-                "InputFields", "Kubernetes", "Manifests", "ModelFile", "PodAnalysis", "RedisCluster", "SavedText",
-                "SystemModel", "Wording",
             ]),
         // The simulation of processes, network, storage and control plane.
         optimised(
@@ -259,20 +251,18 @@ let package = Package(
                 "CProcessor", "DiscreteEvent", "Kubernetes", "Parallelism", "Quantities", "Randomness", "RedisCluster",
                 "SystemModel",
             ]),
-        // A server's event loop under load, request by request.
-        optimised("LoadSimulator", ["ClusterModel", "DiscreteEvent", "Randomness", "RedisCluster", "SystemModel"]),
         // Required and available capacity: memory, files, traffic, threads, and simulated load.
         specialised(
             "Capacity",
             [
-                "ClusterModel", "DiscreteEvent", "Indirection", "Kubernetes", "LoadSimulator", "Randomness",
-                "RedisCluster", "Statistics", "SystemModel",
+                "Clients", "ClusterModel", "DiscreteEvent", "Indirection", "Kubernetes", "Randomness", "RedisCluster",
+                "Statistics", "SystemModel",
             ]),
         // Measures a workload from the servers' replies, and derives the times to load and copy its dataset.
         module(
             "Dataset",
             [
-                "Capacity", "DiscreteEvent", "InputFields", "Kubernetes", "LoadSimulator", "ModelFile", "RedisCluster",
+                "Capacity", "Clients", "DiscreteEvent", "InputFields", "Kubernetes", "ModelFile", "RedisCluster",
                 "RedisText", "SavedText", "Settings", "SystemModel", "Wording",
             ]),
         // Turns words such as `workers=3` into edits of the input, for `what-if` and `--set`.
@@ -290,8 +280,8 @@ let package = Package(
                 "ClusterModel", "DiscreteEvent", "OperatingSystem", "Parallelism", "Quantities", "Statistics",
                 "SystemModel",
             ]),
-        // The downtime that an application's client library sees in a run.
-        optimised("Clients", ["ClusterModel", "Randomness", "RedisCluster", "SystemModel"]),
+        // The downtime that an application's client library sees in a run, and the latency of requests under load.
+        optimised("Clients", ["ClusterModel", "DiscreteEvent", "Randomness", "RedisCluster", "SystemModel"]),
         // Runs a plan's rollout in the simulator.
         module(
             "RolloutSimulation",
@@ -313,15 +303,14 @@ let package = Package(
                 "Assessment", "Capacity", "ClusterModel", "DiscreteEvent", "Kubernetes", "Parallelism", "Randomness",
                 "RedisCluster", "Statistics", "Survival", "SystemModel",
             ]),
-        // Single questions about a cluster: timeouts, lost writes, clients and maintenance. It inspects each run, which
-        // costs `losses` a second; optimising it would add half a minute to the build.
+        // Single questions about a cluster: timeouts, clients, causes and repairs.
         module(
             "Studies",
             [
                 "Assessment", "Clients", "ClusterModel", "DiscreteEvent", "Experiments", "Kubernetes", "Randomness",
                 "RedisCluster", "Runbook", "Statistics", "Survival", "SystemModel", "Wording",
             ]),
-        // The planner: the fixes, and the search for the cheapest that meet a goal.
+        // The planner: the fixes, and the search for the cheapest that meet a goal, and the fix for one event.
         module(
             "Planning",
             [
@@ -329,31 +318,15 @@ let package = Package(
                 "Parallelism", "Randomness", "RedisCluster", "Runbook", "Statistics", "Studies", "Survival",
                 "SystemModel", "Wording",
             ]),
-        // The choice of the fix for one event.
-        module(
-            "FixChoice",
-            [
-                "Assessment", "ClusterModel", "Planning", "RedisCluster", "Statistics", "Studies", "Survival",
-                "SystemModel",
-            ]),
-        // The search for a new cluster that meets a goal, and its files.
-        module(
-            "Design",
-            [
-                "Capacity", "Manifests", "Planning", "RedisCluster", "Rollouts", "Sizing", "Survival", "SystemModel",
-                "Wording",
-            ]),
-        // The search for the smallest safe order.
+        // The search for the smallest safe order, and for a new cluster that meets a goal.
         module(
             "Sizing",
             [
-                "Alternatives", "Assessment", "Capacity", "ClusterModel", "LoadSimulator", "Planning", "RedisCluster",
-                "Rollouts", "Runbook", "Statistics", "Survival", "SystemModel", "Wording",
+                "Alternatives", "Assessment", "Capacity", "Clients", "ClusterModel", "Manifests", "Planning",
+                "RedisCluster", "Rollouts", "Runbook", "Statistics", "Survival", "SystemModel", "Wording",
             ]),
         // Recognises the lines of servers' logs, in a stream of any size. Imports nothing.
         optimised("LogLines", ["Quantities"]),
-        // Finds those lines in the exports of log viewers.
-        optimised("LogExports", ["LogLines", "SavedText"]),
         // Finds the incidents in those lines, with their causes and downtimes.
         module("LogIncidents", ["LogLines", "SavedText", "Wording"]),
         // Bytes in, values out: RESP2 and RESP3. No I/O.
@@ -363,22 +336,13 @@ let package = Package(
         // The retained history of a cluster, and its metrics. No I/O.
         module(
             "FlightRecorder", ["Kubernetes", "Recording", "RedisCluster", "RedisText", "Survival", "SystemModel"]),
-        // Pages and metrics over HTTP, on one thread.
-        module("StatusServer", ["CEvent", "COpenSSL"]),
         // Finds, follows and polls a live cluster's nodes. Only reads.
         specialised("LiveCluster", ["OperatingSystem", "RESP", "Recording", "RedisClient", "RedisCluster"]),
-        // A live cluster's numbers for sizing, from its servers or from Prometheus.
-        module(
-            "LiveCapacity",
-            [
-                "CEvent", "COpenSSL", "Dataset", "LiveCluster", "OperatingSystem", "RESP", "RedisClient",
-                "RedisCluster", "RedisText", "SystemModel",
-            ]),
-        // Writes a live cluster as the files of a model.
+        // Writes a live cluster as the files of a model, with numbers from its servers or from Prometheus.
         module(
             "LiveModel",
             [
-                "Dataset", "DiscreteEvent", "InputFields", "JSON", "LiveCapacity", "LiveCluster", "ModelFile",
+                "CEvent", "COpenSSL", "Dataset", "DiscreteEvent", "InputFields", "JSON", "LiveCluster", "ModelFile",
                 "OperatingSystem", "PodAnalysis", "RESP", "RedisClient", "RedisCluster", "RedisText", "SavedText",
                 "Settings", "SystemModel",
             ]),
@@ -390,8 +354,8 @@ let package = Package(
         module(
             "Lab",
             [
-                "DiscreteEvent", "LiveCluster", "OperatingSystem", "Quantities", "RESP", "Randomness", "Recording",
-                "LogLines", "RedisClient", "RedisCluster", "RequestTap", "SystemModel",
+                "DiscreteEvent", "LiveCluster", "LogLines", "OperatingSystem", "Quantities", "RESP", "Randomness",
+                "Recording", "RedisClient", "RedisCluster", "RequestTap", "SystemModel",
             ]),
         // Sizing's formulas, checked on a lab's servers.
         module(
@@ -404,66 +368,46 @@ let package = Package(
                 "ClusterModel", "DiscreteEvent", "Parallelism", "Quantities", "Randomness", "Recording", "RedisCluster",
                 "Statistics", "SystemModel", "Wording",
             ]),
-        // Compares an incident in logs with the simulation.
-        module("LogReplay", ["LogIncidents", "LogLines", "RedisCluster", "Replay", "SystemModel"]),
-        // Writes fixes as a folder: the changed files, the plan for `apply`, and a README.
+        // Writes fixes or a user's own change as a folder: the changed files, the plan for `apply`, and a README.
         module(
             "PatchFolders",
             [
-                "Capacity", "HelmCharts", "Indirection", "Kubernetes", "Manifests", "ModelFile", "ModelSources",
-                "OperatingSystem", "Patching", "Planning", "PodAnalysis", "RedisCluster", "RedisText", "Rollouts",
-                "Runbook", "SavedText", "Survival", "SystemModel", "Wording",
+                "Assessment", "Capacity", "ClusterModel", "Dataset", "Documents", "Findings", "HelmCharts",
+                "Indirection", "InputFields", "Kubernetes", "Manifests", "ModelFile", "ModelSources", "OperatingSystem",
+                "Patching", "Planning", "PodAnalysis", "RedisCluster", "RedisText", "Requests", "RolloutSimulation",
+                "Rollouts", "Runbook", "SavedText", "Survival", "SystemModel", "Wording",
             ]),
-        // The typed results of all commands, and their JSON.
-        module("Results", ["JSON", "Quantities", "Wording"]),
+        // The parts that all results share, their JSON, and the renderers of documents. It knows no command.
+        module(
+            "Documents",
+            ["CCrypto", "JSON", "OperatingSystem", "Quantities", "RedisCluster", "SystemModel", "Wording"]),
         // A user's request: the cluster, the events, the effort, the gate and the goal.
         module(
             "Requests",
             [
-                "Alternatives", "Assessment", "Capacity", "Dataset", "DiscreteEvent", "Findings", "FixChoice",
+                "Alternatives", "Assessment", "Capacity", "Dataset", "DiscreteEvent", "Documents", "Findings",
                 "HelmCharts", "Indirection", "InputFields", "ModelFile", "ModelSources", "Parallelism", "Planning",
-                "RedisCluster", "Results", "SavedText", "Scenarios", "Studies", "Survival", "SystemModel", "Wording",
-            ]),
-        // Follows a run or a recording, and keeps the changes that a page draws.
-        module(
-            "SceneCapture",
-            ["ClusterModel", "Kubernetes", "Recording", "RedisCluster", "Replay", "Results", "SystemModel", "Wording"]),
-        // Writes a design as manifests or values, and reads it back.
-        module(
-            "DesignFolders",
-            [
-                "Alternatives", "Capacity", "Design", "HelmCharts", "Kubernetes", "Manifests", "ModelFile",
-                "ModelSources", "PatchFolders", "Patching", "Planning", "RedisCluster", "Requests", "Rollouts",
-                "Runbook", "SavedText", "Settings", "Survival", "SystemModel", "Wording",
-            ]),
-        // Simulates the rollout of a user's change, and writes the plan that makes it safely.
-        module(
-            "SafeChanges",
-            [
-                "Assessment", "Capacity", "ClusterModel", "Dataset", "FieldChanges", "HelmCharts", "Indirection",
-                "InputFields", "Kubernetes", "Manifests", "ModelFile", "ModelSources", "PatchFolders", "Patching",
-                "Planning", "PodAnalysis", "RedisCluster", "Requests", "Results", "RolloutSimulation", "Rollouts",
-                "Runbook", "SavedText", "Survival", "SystemModel", "Wording",
+                "RedisCluster", "SavedText", "Scenarios", "Studies", "Survival", "SystemModel", "Wording",
             ]),
         // Answers about a cluster as it is, such as the overview and its plan, and the parts that all answers share.
         module(
             "ClusterAnswers",
             [
                 "Alternatives", "Assessment", "Availability", "Capacity", "Clients", "ClusterModel", "Dataset",
-                "DiscreteEvent", "Experiments", "FieldChanges", "Findings", "HelmCharts", "Indirection", "InputFields",
+                "DiscreteEvent", "Documents", "Experiments", "Findings", "HelmCharts", "Indirection", "InputFields",
                 "JSON", "Kubernetes", "Manifests", "ModelFile", "ModelSources", "OperatingSystem", "Parallelism",
-                "PatchFolders", "Patching", "Planning", "Quantities", "Randomness", "RedisCluster", "Requests",
-                "Results", "RolloutSimulation", "Rollouts", "Runbook", "SafeChanges", "SavedText", "Scenarios",
-                "SceneCapture", "Settings", "Sizing", "Statistics", "Studies", "Survival", "SystemModel", "Wording",
+                "PatchFolders", "Patching", "Planning", "Quantities", "Randomness", "Recording", "RedisCluster",
+                "Replay", "Requests", "RolloutSimulation", "Rollouts", "Runbook", "SavedText", "Scenarios", "Settings",
+                "Sizing", "Statistics", "Studies", "Survival", "SystemModel", "Wording",
             ]),
         // Answers about what to order: capacity, and designs that meet a goal.
         module(
             "CapacityAnswers",
             [
-                "Alternatives", "Assessment", "Availability", "Capacity", "ClusterAnswers", "Dataset", "Design",
-                "DesignFolders", "DiscreteEvent", "Findings", "HelmCharts", "InputFields", "LoadSimulator", "ModelFile",
-                "ModelSources", "PatchFolders", "Patching", "Planning", "RedisCluster", "Requests", "Results",
-                "RolloutSimulation", "Rollouts", "Runbook", "SavedText", "Scenarios", "Settings", "Sizing",
+                "Alternatives", "Assessment", "Availability", "Capacity", "Clients", "ClusterAnswers", "Dataset",
+                "DiscreteEvent", "Documents", "Findings", "HelmCharts", "Indirection", "InputFields", "Kubernetes",
+                "Manifests", "ModelFile", "ModelSources", "PatchFolders", "Patching", "Planning", "RedisCluster",
+                "Requests", "RolloutSimulation", "Rollouts", "Runbook", "SavedText", "Scenarios", "Settings", "Sizing",
                 "Statistics", "Studies", "Survival", "SystemModel", "Wording",
             ]),
         // Answers about given changes and events: `what-if`, `diff`, `run` and experiments.
@@ -471,43 +415,34 @@ let package = Package(
             "WhatIfAnswers",
             [
                 "Alternatives", "Assessment", "Availability", "Capacity", "ClusterAnswers", "ClusterModel", "Dataset",
-                "DiscreteEvent", "Experiments", "FieldChanges", "Findings", "FixChoice", "HelmCharts", "Indirection",
-                "InputFields", "JSON", "Kubernetes", "Manifests", "ModelFile", "ModelSources", "Parallelism",
-                "Patching", "Planning", "Quantities", "RedisCluster", "Requests", "Results", "Rollouts", "Runbook",
-                "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Settings", "Statistics", "Studies",
-                "Survival", "SystemModel", "Wording",
+                "DiscreteEvent", "Documents", "Experiments", "Findings", "HelmCharts", "Indirection", "InputFields",
+                "JSON", "Kubernetes", "Manifests", "ModelFile", "ModelSources", "Parallelism", "PatchFolders",
+                "Patching", "Planning", "Quantities", "RedisCluster", "Requests", "Rollouts", "Runbook", "SavedText",
+                "Scenarios", "Settings", "Sizing", "Statistics", "Studies", "Survival", "SystemModel", "Wording",
             ]),
         // Answers about what has happened, from recordings and logs.
         module(
             "ReplayAnswers",
             [
-                "Assessment", "ClusterAnswers", "ClusterModel", "DiscreteEvent", "FixChoice", "InputFields",
-                "Kubernetes",
-                "LogIncidents", "LogLines", "LogReplay", "ModelFile", "ModelSources", "Recording", "RedisCluster",
-                "Replay", "Requests",
-                "Results",
-                "SavedText", "Scenarios", "SceneCapture", "Statistics", "Studies", "Survival", "SystemModel",
-                "WhatIfAnswers", "Wording",
+                "Assessment", "ClusterAnswers", "ClusterModel", "DiscreteEvent", "Documents", "InputFields",
+                "Kubernetes", "LogIncidents", "LogLines", "ModelFile", "ModelSources", "Planning", "Recording",
+                "RedisCluster", "Replay", "Requests", "SavedText", "Scenarios", "Statistics", "Studies", "Survival",
+                "SystemModel", "WhatIfAnswers", "Wording",
             ]),
-        // Renders results as pages, terminal text and data. It imports no simulation module.
-        module(
-            "Reports",
-            ["CCrypto", "JSON", "OperatingSystem", "Quantities", "RedisCluster", "Results", "SystemModel", "Wording"]),
         // Monitors a cluster: its incidents, forecasts, metrics and status page.
         module(
             "Watch",
             [
-                "ClusterAnswers", "FlightRecorder", "JSON", "Kubernetes", "LiveCluster", "OperatingSystem", "Recording",
-                "RedisClient", "RedisCluster", "Reports", "Results", "SavedText", "StatusServer", "SystemModel",
-                "Wording",
+                "CEvent", "COpenSSL", "ClusterAnswers", "Documents", "FlightRecorder", "JSON", "Kubernetes",
+                "LiveCluster", "OperatingSystem", "Recording", "RedisClient", "RedisCluster", "SavedText",
+                "SystemModel", "Wording",
             ]),
         // Runs a plan's rollout on a real cluster. It has every call that changes a user's cluster, and only the
         // command `apply` imports it.
         module(
             "Apply",
             [
-                "InputFields", "JSON", "Kubernetes", "LiveCluster", "Manifests", "ModelFile",
-                "ModelSources",
+                "InputFields", "JSON", "Kubernetes", "LiveCluster", "Manifests", "ModelFile", "ModelSources",
                 "OperatingSystem", "Patching", "RESP", "RedisClient", "RedisCluster", "RedisText", "Rollouts",
                 "Runbook", "SavedText", "SystemModel", "Wording",
             ], resources: [.embedInCode("kubectl-rehearse")]),
@@ -518,12 +453,12 @@ let package = Package(
             "Commands",
             [
                 "Alternatives", "Apply", "Assessment", "COpenSSL", "CZlib", "CapacityAnswers", "Clients",
-                "ClusterAnswers", "Dataset", "Experiments", "FlightRecorder", "HelmCharts", "InputFields", "JSON",
-                "Kubernetes", "Lab", "LiveCapacity", "LiveCluster", "LiveModel", "LogExports", "LogIncidents",
-                "LogLines", "ModelFile", "ModelSources", "OperatingSystem", "PatchFolders", "Planning", "Quantities",
-                "RESP", "Recording", "RedisClient", "RedisCluster", "RedisText", "Replay", "ReplayAnswers", "Reports",
-                "Requests", "Results", "Runbook", "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Settings",
-                "Statistics", "StatusServer", "Survival", "SystemModel", "Watch", "WhatIfAnswers", "Wording",
+                "ClusterAnswers", "Dataset", "Documents", "Experiments", "FlightRecorder", "HelmCharts", "InputFields",
+                "JSON", "Kubernetes", "Lab", "LiveCluster", "LiveModel", "LogIncidents", "LogLines", "ModelFile",
+                "ModelSources", "OperatingSystem", "PatchFolders", "Planning", "Quantities", "RESP", "Recording",
+                "RedisClient", "RedisCluster", "RedisText", "Replay", "ReplayAnswers", "Requests", "Runbook",
+                "SavedText", "Scenarios", "Settings", "Statistics", "Survival", "SystemModel", "Watch", "WhatIfAnswers",
+                "Wording",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ]),
         .executableTarget(
@@ -558,19 +493,22 @@ let package = Package(
         tests("ContainerScriptsTests", in: "Input", ["ContainerScripts"]),
         // Models that tests may break.
         .target(
-            name: "ScratchModels", dependencies: ["ModelFile", "Scenarios", "SavedText"], path: "Tests/ScratchModels",
-            swiftSettings: settings()),
+            name: "ScratchModels",
+            dependencies: [
+                "InputFields", "Kubernetes", "ModelFile", "RedisCluster", "SavedText", "Scenarios", "SystemModel",
+            ],
+            path: "Tests/ScratchModels", swiftSettings: settings()),
         tests("ModelFileTests", in: "Input", ["Findings", "Patching", "ScratchModels"], slow: true),
         tests("FindingsTests", in: "Analysis", ["Findings", "ScratchModels"]),
         tests(
             "ClusterModelTests", in: "Simulation", ["Experiments", "Scenarios"],
             resources: [.copy("Truth")], slow: true),
-        tests("LogTests", in: "Analysis", ["LogExports", "LogIncidents", "LogLines", "SavedText"]),
+        tests("LogTests", in: "Analysis", ["LogIncidents", "LogLines", "SavedText"]),
         tests("RESPTests", in: "Live", ["RESP"]),
         tests("RedisClientTests", in: "Live", ["RedisClient"], slow: true),
         tests("RecordingTests", in: "Domain", ["Recording"]),
         tests("FlightRecorderTests", in: "Live", ["FlightRecorder"]),
-        tests("StatusServerTests", in: "Live", ["StatusServer"]),
+        tests("StatusServerTests", in: "Live", ["Watch"]),
         tests("LiveClusterTests", in: "Live", ["LiveCluster"], slow: true),
         tests("LiveModelTests", in: "Live", ["LiveModel", "Patching", "ScratchModels"]),
         tests("RequestTapTests", in: "Live", ["RequestTap"], slow: true),
@@ -578,8 +516,8 @@ let package = Package(
         tests("ReplayTests", in: "Analysis", ["ClusterAnswers", "Replay", "ScratchModels"], slow: true),
         tests("AdviceTests", in: "Analysis", ["ClusterAnswers", "ScratchModels"], slow: true),
         tests("AvailabilityTests", in: "Analysis", ["ClusterAnswers", "ScratchModels"], slow: true),
-        tests("ExperimentTests", in: "Simulation", ["Experiments", "Scenarios"], slow: true),
-        tests("CapacityTests", in: "Analysis", ["CapacityChecks", "LiveCapacity", "ScratchModels"], slow: true),
+        tests("ExperimentTests", in: "Simulation", ["Experiments", "Scenarios"]),
+        tests("CapacityTests", in: "Analysis", ["CapacityChecks", "LiveModel", "ScratchModels"], slow: true),
         tests("SurvivalTests", in: "Domain", ["ClusterAnswers", "ScratchModels"], slow: true),
         tests(
             "LoadedClusterTests", in: "Analysis", ["CapacityAnswers", "ClusterAnswers", "ScratchModels"], slow: true),
@@ -588,12 +526,12 @@ let package = Package(
         tests(
             "AccountingTests", in: "Input", ["ClusterAnswers", "ScratchModels"], resources: [.copy("trial.sh")],
             slow: true),
-        tests("SchemaTests", in: "Output", ["Results"], resources: [.copy("validate.py")], slow: true),
+        tests("SchemaTests", in: "Output", ["Commands"], resources: [.copy("validate.py")], slow: true),
         tests("IncidentTests", in: "Simulation", ["Experiments", "Scenarios"]),
-        tests("ReportTests", in: "Output", ["Reports"], resources: [.copy("OldResults")], slow: true),
+        tests("ReportTests", in: "Output", ["Commands"], resources: [.copy("OldResults")], slow: true),
         tests("AlternativesTests", in: "Analysis", ["Requests", "ScratchModels"]),
-        tests("FieldChangesTests", in: "Analysis", ["FieldChanges", "Findings", "ScratchModels"], slow: true),
-        tests("DesignTests", in: "Analysis", ["Design"]),
+        tests("FieldChangesTests", in: "Analysis", ["Findings", "ScratchModels"], slow: true),
+        tests("DesignTests", in: "Analysis", ["Sizing"]),
         tests(
             "CommandTests", in: "CLI", ["Commands", "ScratchModels"],
             resources: [.copy("Answers")], slow: true),

@@ -4,10 +4,10 @@
 
 # The first are committed in reports/. The others are written to .build/reports.
 SHIPPED_REPORTS := overview what-if failover capacity live
-OTHER_REPORTS   := advice availability placement timeout restart maintenance storage slow-storage
+OTHER_REPORTS   := availability placement timeout storage slow-storage
 
 ## reports: Write the missing pages of reports/. Delete NAME.json to simulate it again.
-# For the comparison with recordings, delete live.html. REPORTS="advice timeout" or REPORTS=all adds other reports.
+# For the comparison with recordings, delete live.html. REPORTS="availability timeout" or REPORTS=all adds other reports.
 reports: reports/README.md $(addsuffix -report,$(REPORTS:all=$(OTHER_REPORTS)))
 
 .PHONY: reports pictures report-tools $(SHIPPED_REPORTS:%=%-report) $(OTHER_REPORTS:%=%-report)
@@ -20,12 +20,9 @@ report-tools: $(PROGRAM) report-dependencies
 asks_overview     = models/two-nodes-six-pods --slo 99.95% --report $(RESULTS)/overview.html --quiet
 asks_what-if     := what-if models/two-nodes-six-pods workers=3 storage=local --quiet
 asks_failover    := run models/two-nodes-six-pods --scenario delete-master --sensitivity --quiet
-asks_advice      := advise models/two-nodes-six-pods --quiet
 asks_availability := availability models/two-nodes-six-pods --slo 99.95% --quiet
 asks_placement   := place models/two-nodes-six-pods
-asks_timeout     := tradeoff models/two-nodes-six-pods --quiet
-asks_restart     := restart models/two-nodes-six-pods --runs 1000 --quiet
-asks_maintenance := maintenance models/two-nodes-six-pods --quiet
+asks_timeout     := what-if models/two-nodes-six-pods timeout=2s,5s,15s --quiet
 storage_statistics := --statistic probabilities.promoted --statistic 'outage.anySlot p50' \
                       --statistic 'writesLost mean' --runs 300 --quiet
 asks_storage     := sweep models/two-nodes-six-pods --scenario nfs-stall --vary scenario.servers=all,one \

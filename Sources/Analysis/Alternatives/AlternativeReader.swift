@@ -50,14 +50,6 @@ package enum AlternativeReader {
             edited.overrides = overrides(input.overrides, with: draft)
             edited.edits = draft.objects
         }
-        if let workers = try WorkerCount(edited.overrides) {
-            // Words change the cluster that the keys describe, so they come second.
-            edited.edits.arrange = { [words = edited.edits.arrange] model in
-                var notes = workers.apply(to: &model)
-                notes += words(&model)
-                return notes
-            }
-        }
         var loaded = try ModelReader.read(edited)
         if loaded.learnedTimings != nil {
             // The recorded servers had today's data, whatever the options ask about.

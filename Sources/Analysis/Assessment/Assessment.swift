@@ -8,7 +8,7 @@ import Synchronization
 package import SystemModel
 
 /// The verdict and the durations of each fault of one cluster, simulated on first use and cached. The overview,
-/// `advise`, `maintenance`, `diff`, `watch` and gates (pass-or-fail requirements for CI; see `judge`) all use it. Any
+/// `what-if`, `diff`, `watch` and gates (pass-or-fail requirements for CI; see `judge`) all use it. Any
 /// scenario is a fault too: see `ClusterState.fault(of:)`.
 ///
 /// A result is made in three steps. `ClusterState` groups faults with the same expected result into a `FaultClass`.

@@ -5,6 +5,8 @@ package import Survival
 package import SystemModel
 
 /// The verdict and the simulated durations of faults that have the same result.
+///
+/// It has at least one fault and one run, and `downtime` and `aftermath` summarise exactly those runs.
 package struct FaultResult: Sendable {
     /// Never empty.
     package let faults: [Fault]
@@ -25,6 +27,7 @@ package struct FaultResult: Sendable {
             let aftermath = Aftermath(
                 runs.map(\.outcome), hasRecovered: runs.map(\.isRecovered), isFinal: runs.map(\.isFinal))
         else { return nil }
+        precondition(!faults.isEmpty, "runs without a fault")
         self.faults = faults
         self.verdict = verdict
         self.runs = runs

@@ -31,16 +31,8 @@ package struct FaultRun: Sendable {
     package let unstartable: [Int]
     /// Lost keys are no harm, because the user accepts them.
     let acceptsLostKeys: Bool
-    /// Set for a drain, an upgrade or a rolling restart.
-    package internal(set) var work: Work?
-
-    package struct Work: Sendable {
-        /// Until the last pod is Ready again, or the drained worker is empty, ns; infinite if it did not finish.
-        package let duration: Double
-        /// It has finished, or nothing changes any more.
-        package let hasEnded: Bool
-        package let servingChanges: [ServingChange]
-    }
+    /// How long a drain, an upgrade or a rolling restart took, ns; infinite if it did not finish.
+    package internal(set) var workDuration: Double?
 
     init(_ fault: Fault, _ outcome: Outcome, _ simulation: ClusterSimulation, _ model: SystemModel, length: Int64) {
         self.fault = fault

@@ -170,9 +170,7 @@ private struct RunPlan: Sendable {
             result.isDone = goal.replacesNoPod || wasDone || goal.isReached(outcome, simulation)
             result.isUnfinished = !observer.canStop
             let end = observer.doneAt.map { $0 + simulation.skippedUpgradeTime }
-            result.work = FaultRun.Work(
-                duration: end.map { Double($0 - maintenance.start) } ?? .infinity, hasEnded: observer.canStop,
-                servingChanges: simulation.recorder.servingChanges)
+            result.workDuration = end.map { Double($0 - maintenance.start) } ?? .infinity
             return result
         }
         var observer = SettlingObserver(

@@ -15,8 +15,6 @@ package struct SampleSize: Sendable {
     package static let usual = 100
     /// Runs per fault after which a comparison stops, if it is clear and no gate depends on it.
     static let pairedRuns: Int = 16
-    /// Fewer runs can't distinguish always from never, or one second from ten.
-    package static let leastForAdvice: Int = 12
     /// A median has a confidence interval only with this many runs or more.
     package static let leastToCompare: Int = 6
     private static let minServersOfLargeCluster: Int = 25
@@ -99,15 +97,4 @@ package struct SampleSize: Sendable {
 
     /// Runs per fault for the reported effect of a fix.
     package var runsWithFix: Int { isHuge ? comparisons : 2 * comparisons }
-
-    /// Servers whose loss `advise` lists one by one, spread evenly over all.
-    package var lostServers: [Int] {
-        let count: Int =
-            switch tier {
-            case .small, .medium: servers
-            case .large: 12
-            case .huge: 2
-            }
-        return (0..<count).map { $0 * servers / count }
-    }
 }

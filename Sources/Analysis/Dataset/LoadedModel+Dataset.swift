@@ -18,7 +18,7 @@ extension LoadedModel {
                 givenDirectives.contains($0) && !locations.isInFile(directive: $0)
             }
             || model.environment.provenance.contains { setting in
-                ValueOrigin(setting.source) == .option
+                setting.origin == .option
                     && ["storage", "nfs.", "disk."].contains(where: setting.path.hasPrefix)
             }
     }

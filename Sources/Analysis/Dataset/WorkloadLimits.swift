@@ -41,6 +41,6 @@ extension LoadedModel {
         let worsened = exceeded.filter { limit in
             !before.contains { old in old.name == limit.name && old.ratio > 1 && 1.1 * old.ratio > limit.ratio }
         }
-        return worsened.map { "the \($0.subject) is too small (see rehearse capacity)" }
+        return worsened.map { "the \($0.subject.text) is too small (see rehearse capacity)" }
     }
 }

@@ -1,32 +1,61 @@
 package import LogLines
 
 /// Faults that overlap in time, and their effect on the cluster.
+///
+/// Invariants:
+/// - It does not change after it is made. Its cause is the one that `Episode.cause` decides.
+/// - The input shows it: at least one of `faults`, `evidence`, `events` and `unlogged` is not empty.
+/// - If its cause is `workerLost`, `events` has a lost worker.
+/// - If it has a `trouble`, its cause is that trouble's, or else `newAddresses`.
+/// - `losses` is sorted by rank, with at most one loss for each server.
+/// - `end` is nil exactly if `periods` is empty. The periods may overlap, and `downtime` counts such time once.
 package struct Incident {
     /// Why no replica took over, or not at once.
     package enum Obstacle: String { case staleReplica, lostQuorum, noVotes, replicaDown, backInTime, unknown }
 
-    /// The faults of masters come before those of replicas. The first has the incident's cause.
-    package var faults: [LoggedFault] = []
-    package var periods: [DownPeriod] = []
-    package var cause: LoggedCause = .unknown
-    package var evidence: [LogEntry] = []
-    package var obstacle: Obstacle?
+    package let cause: LoggedCause
+    /// The earlier failures come first. Within a failure, the faults of masters come before those of replicas.
+    package let faults: [LoggedFault]
+    package let periods: [DownPeriod]
+    package let evidence: [LogEntry]
+    package let obstacle: Obstacle?
     /// The time that its lines cover, without the return of a server that was replaced.
-    package var span: ClosedRange<Int>
+    package let span: ClosedRange<Int>
     /// The periods of cluster_state:fail, of servers that were not hit.
-    var states: [FailedState] = []
-    var refusals: [Refusal] = []
-    package var events: [ClusterEvent] = []
+    let states: [FailedState]
+    let refusals: [Refusal]
+    package let events: [ClusterEvent]
     /// The restarts that only Kubernetes reports.
-    package var unlogged: [PodEvent] = []
+    package let unlogged: [PodEvent]
     /// The end of a container in a victim's pod that is not known to run the server.
-    var otherContainer: PodEvent?
+    let otherContainer: PodEvent?
     /// The worst comes first.
-    package var losses: [LoggedLoss] = []
+    package let losses: [LoggedLoss]
     /// The trouble that is the whole incident, if no outage led to it.
-    package var trouble: FinalState?
+    package let trouble: FinalState?
     /// The time by which the servers' clocks are known to differ, in ms.
-    var clockError: Int = 0
+    private let clockError: Int
+
+    init(_ episode: Episode, otherContainer: PodEvent?, clockError: Int) {
+        cause = episode.cause
+        faults = episode.faults
+        periods = episode.periods
+        evidence = episode.evidence
+        obstacle = episode.obstacle
+        span = episode.span
+        states = episode.states
+        refusals = episode.refusals
+        events = episode.events
+        unlogged = episode.unlogged
+        losses = episode.losses
+        trouble = episode.trouble
+        self.otherContainer = otherContainer
+        self.clockError = clockError
+        assert(!(faults.isEmpty && evidence.isEmpty && events.isEmpty && unlogged.isEmpty), "nothing shows it")
+        assert(cause != .workerLost || episode.hasLostWorker, "no worker was lost")
+        assert(trouble == nil || cause == trouble?.condition.cause || cause == .newAddresses, "not the trouble's cause")
+        assert(zip(losses, losses.dropFirst()).allSatisfy { $0.rank <= $1.rank }, "the losses are not sorted")
+    }
 
     package var downtime: LoggedDowntime { LoggedDowntime(periods, margin: clockError) }
 
@@ -49,19 +78,6 @@ package struct Incident {
         return Moment(earliest, last.latest, last.basis, likely: periods.map(\.end.likely).max())
     }
 
-    /// Adds a later part of the same event.
-    mutating func add(_ other: Incident) {
-        if periods.isEmpty, !other.periods.isEmpty { (cause, evidence, obstacle) = (other.cause, [], other.obstacle) }
-        span = min(span.lowerBound, other.span.lowerBound)...max(span.upperBound, other.span.upperBound)
-        faults += other.faults
-        periods += other.periods
-        states += other.states
-        refusals += other.refusals
-        evidence += other.evidence
-        events += other.events
-        unlogged += other.unlogged
-    }
-
     /// Orders incidents from harmless to worst: by a loss of data, and then by their downtime.
     package var severity: (loss: Int, downtime: Int) {
         (losses.contains { $0.isCertain || $0.kind == .emptied } ? 1 : 0, weight)
@@ -79,42 +95,5 @@ package struct Incident {
         guard wasDetected else { return max(1, downtime.likely) }
         return downtime.likely + (start.basis == .unknown ? LoggedFault.defaultTimeout : 0)
             + (downtime.hasEnded ? 0 : Self.unendedWeight)
-    }
-}
-
-/// A period in which one server had cluster_state:fail.
-struct FailedState {
-    let start: LogEntry
-    let end: LogEntry?
-    /// The end, or the server's last line.
-    let until: Int
-    let isMinority: Bool
-
-    /// A master that was in the minority waits up to this long before it takes writes (CLUSTER_MAX_REJOIN_DELAY).
-    static let rejoinDelay: Int = 5000
-
-    /// A master that is demoted may have lost its slots long before.
-    var stopsWrites: Bool { start.role == .master && end?.role == .master && end?.kind == .stateOk }
-
-    static func all(in log: ServerLog) -> [FailedState] {
-        log.entries.indices.filter { log.entries[$0].kind == .stateFail }.compactMap { index in
-            let start: LogEntry = log.entries[index]
-            let end: LogEntry? = log.entries[(index + 1)...].until(.started, .stateFail).first(.stateOk)
-            let covered: ClosedRange<Int>? = log.showsNotices ? log.periods.first { $0.contains(start.time) } : nil
-            let until: Int = end?.time ?? covered?.upperBound ?? start.time
-            let recent: ArraySlice<LogEntry> = log.entries(from: start.time - ServerLog.stateDelay, to: start.time)
-            if recent.first(.failed, .failReceived) == nil {
-                // The state flickers while a server joins or changes its role.
-                let hasJustJoined: Bool =
-                    log.entries(from: start.time - LogWindow.joining, to: start.time).first(.ownAddress, .newID) != nil
-                let wasDemoted: Bool =
-                    start.role == .replica
-                    && log.entries(from: start.time - LogWindow.afterDemotion, to: start.time).first(.follows) != nil
-                if hasJustJoined || wasDemoted || (end != nil && until - start.time < LogWindow.stateFlicker) {
-                    return nil
-                }
-            }
-            return FailedState(start: start, end: end, until: until, isMinority: log.isMinority(start))
-        }
     }
 }

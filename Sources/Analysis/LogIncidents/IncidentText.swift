@@ -23,7 +23,13 @@ package struct IncidentText {
 
     private var observers: [String] { incident.evidence.map { logs.servers[$0.server].name }.distinct }
 
+    /// The faults and their outcome, as a clause.
     package var summary: String {
+        [faultSummary, incident.trouble == nil ? outcome : nil].compactMap(\.self).joined(separator: "; ")
+    }
+
+    /// The faults alone, as a clause.
+    package var faultSummary: String {
         let observer: String = incident.evidence.last.map { logs.servers[$0.server].name } ?? "a server"
         if incident.cause == .resyncLoop {
             let resyncs: [LogEntry] = incident.evidence[...].all(.fullResync)
@@ -45,7 +51,8 @@ package struct IncidentText {
             case .slowDisk: "\(observers.brief) waited for a slow disk"
             case .slowScript: "\(observers.brief) ran a slow script"
             case .unknown where incident.evidence.first?.message.node != nil:
-                "\(observer) missed \(logs.name(of: logs.identity(ofNode: incident.evidence[0].message.node)) ?? "a server")"
+                "\(observer) missed "
+                    + "\(logs.name(of: logs.identity(ofNode: incident.evidence[0].message.node)) ?? "a server")"
             case .failedSaves: "\(observer) could not save"
             case .tooFewReplicas: "\(observer) lost a replica"
             case .unknown: "\(observer) had cluster_state:fail"
@@ -53,7 +60,7 @@ package struct IncidentText {
             }
         }
         if clauses.count > 3 { clauses = clauses.prefix(2) + ["\(clauses.count - 2) more failed"] }
-        return ([Phrase.list(clauses)] + [outcome].compactMap(\.self)).joined(separator: "; ")
+        return Phrase.list(clauses)
     }
 
     private func clause(_ fault: LoggedFault) -> String {
@@ -139,7 +146,8 @@ package struct IncidentText {
         case .droppedReplica where incident.evidence.first?.kind == .replicaTimedOut:
             "the replica was silent for longer than repl-timeout. It gets no writes until it has synced again."
         case .droppedReplica:
-            "the master's output buffer for the replica overflowed. The replica gets no writes until it has synced again."
+            "the master's output buffer for the replica overflowed. The replica gets no writes until it has "
+                + "synced again."
         case .tooFewReplicas: "a replica's connection ended."
         case .shutdown where incident.faults.first?.event != nil: "a shutdown, because Kubernetes stopped the pod."
         case .shutdown: "a shutdown, by SIGTERM or the SHUTDOWN command."

@@ -1,5 +1,5 @@
 package import Capacity
-import LoadSimulator
+import Clients
 import Statistics
 import SystemModel
 

@@ -1,5 +1,5 @@
 package import Capacity
-import LoadSimulator
+import Clients
 import RedisCluster
 import Statistics
 package import SystemModel

@@ -33,7 +33,7 @@ package struct BestChange: Sendable {
         }
     }
 
-    package init(title: String, measure: Measure, apply: [String] = [], command: String? = "advise") {
+    package init(title: String, measure: Measure, apply: [String] = [], command: String?) {
         self.title = title
         self.measure = measure
         self.apply = apply

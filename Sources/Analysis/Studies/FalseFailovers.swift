@@ -299,7 +299,7 @@ extension Environment {
     /// The key of `--set` for a path whose value is an estimate or a default; nil if it is stated or measured.
     package func keyIfEstimated(_ path: String) -> String? {
         let isEstimated: Bool = provenance.contains {
-            $0.path == path && ($0.isGuess || $0.source == Provenance.defaultSource)
+            $0.path == path && [.guess, .omitted].contains($0.origin)
         }
         return isEstimated ? "environment.\(path)" : nil
     }

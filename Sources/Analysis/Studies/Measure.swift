@@ -19,19 +19,13 @@ package struct Measure: Sendable {
     package let unit: Unit
     /// False for a rate of survival or of success.
     package let isBetterWhenSmaller: Bool
-    /// The section of environment.yaml on which the value depends, apart from the simulation; nil if none.
-    package let dependsOn: String?
     package let before: Estimate
     package let after: Estimate
 
-    package init(
-        name: String, unit: Unit, isBetterWhenSmaller: Bool = true, dependsOn: String? = nil, before: Estimate,
-        after: Estimate
-    ) {
+    package init(name: String, unit: Unit, isBetterWhenSmaller: Bool = true, before: Estimate, after: Estimate) {
         self.name = name
         self.unit = unit
         self.isBetterWhenSmaller = isBetterWhenSmaller
-        self.dependsOn = dependsOn
         self.before = before
         self.after = after
     }

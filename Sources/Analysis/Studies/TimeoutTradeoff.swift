@@ -16,8 +16,6 @@ package struct TimeoutTradeoff: Sendable {
         package let timeout: Int64
         /// The downtime after the loss of a master.
         package let outage: Durations
-        /// The fraction of runs in which a replica is promoted before the lost master returns.
-        package let promoted: Share
         package let falseFailovers: FalseFailovers
     }
 
@@ -25,7 +23,7 @@ package struct TimeoutTradeoff: Sendable {
     /// All requested timeouts were simulated.
     package let isComplete: Bool
     /// The index of the knee in `points`; nil if there are fewer than three points or the curve has no clear bend.
-    package private(set) var knee: Int?
+    package let knee: Int?
 
     /// A monthly false failover rate below this counts as zero: one in eight years.
     package static let negligible = 0.01
@@ -33,20 +31,6 @@ package struct TimeoutTradeoff: Sendable {
     package static let usual: [Int64] = [1, 2, 3, 4, 5, 7, 10, 15, 20, 30].map { $0 * 1000 }
     /// Runs per timeout behind the recommendation.
     private static let runsForDecision = 12
-
-    /// The number of runs needed, with `each` runs per case.
-    package static func runCount(_ model: SystemModel, timeouts: [Int64], each: Int) -> Int {
-        timeouts.count * (each + FalseFailovers.runCount(model, each: each))
-    }
-
-    /// - Parameter timeouts: ms, ascending.
-    package init(_ model: SystemModel, timeouts: [Int64], _ effort: Effort) {
-        self.init(curveOf: model, timeouts: timeouts, effort)
-        // The curve is flat around its knee, so the number of runs can move the knee. With default runs and timeouts,
-        // take it from `decisive`, so that all commands recommend the same timeout.
-        guard isComplete, !effort.isFixed, timeouts == Self.timeouts(of: model) else { return }
-        knee = (try? Self.decisive(for: model, effort))?.knee ?? knee
-    }
 
     /// The curve whose knee is recommended.
     package static func decisive(for model: SystemModel, _ effort: Effort) throws(Interrupted) -> TimeoutTradeoff {
@@ -81,10 +65,9 @@ package struct TimeoutTradeoff: Sendable {
         let faults = StandardFaults(changed)
         guard let outcomes = effort.settledOutcomes(changed, faults.unresponsiveMaster),
             let outage = Durations(outcomes.map(\.anySlotOutage)),
-            let promoted = Share(outcomes.count(where: \.promoted), of: outcomes.count),
             let falseFailovers = FalseFailovers.estimate(changed, effort)
         else { return nil }
-        return Point(timeout: timeout, outage: outage, promoted: promoted, falseFailovers: falseFailovers)
+        return Point(timeout: timeout, outage: outage, falseFailovers: falseFailovers)
     }
 
     /// The point farthest below the chord between the first and last points, with downtime and the logarithm of false
@@ -115,23 +98,4 @@ package struct TimeoutTradeoff: Sendable {
     private static let depthTolerance: Double = 0.08
     /// A curve that dips no further than this below its chord counts as straight.
     private static let minimumKneeDepth: Double = 0.05
-}
-
-extension TimeoutTradeoff {
-    /// Proposes the knee instead of the model's own timeout, with the downtime that it saves; nil if it saves none.
-    ///
-    /// - Parameter model: the unchanged model.
-    package func bestChange(for model: SystemModel) -> BestChange? {
-        let currentTimeout = model.conf.nodeTimeout
-        guard let knee, let currentPoint = points.first(where: { $0.timeout == currentTimeout }) else { return nil }
-        let point = points[knee]
-        return BestChange.best(of: [
-            BestChange(
-                title: "cluster-node-timeout \(point.timeout) instead of \(currentTimeout)",
-                measure: Measure(
-                    name: "some slot takes no writes after the loss of a master, p50", unit: .duration,
-                    before: currentPoint.outage.p50, after: point.outage.p50),
-                apply: ["cluster-node-timeout \(point.timeout)    # in redis.conf, or with CONFIG SET on every server"])
-        ])
-    }
 }

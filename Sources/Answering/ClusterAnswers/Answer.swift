@@ -1,12 +1,12 @@
-package import Results
+package import Documents
 
 /// The result of a command, with the fixes that `--patch` writes.
 package struct Answer<Result: CommandResult> {
-    package var result: Result
+    package let result: Result
     /// Nil if no plan was made.
-    package var patch: PlannedPatch?
+    package let patch: PlannedPatch?
     /// False if the work was interrupted, or if some simulations gave no result.
-    package var isComplete: Bool
+    package let isComplete: Bool
 
     package init(result: Result, patch: PlannedPatch? = nil, isComplete: Bool = true) {
         self.result = result
@@ -15,8 +15,8 @@ package struct Answer<Result: CommandResult> {
     }
 }
 
-extension OverviewResult.Gate {
-    package init(_ conditions: [OverviewResult.Condition]) {
+extension GateResult {
+    package init(_ conditions: [GateCondition]) {
         self.init(passed: conditions.allSatisfy { $0.verdict == .passed }, conditions: conditions)
     }
 }

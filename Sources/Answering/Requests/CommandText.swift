@@ -1,5 +1,5 @@
+import Documents
 import HelmCharts
-import Results
 import SavedText
 import Wording
 

@@ -1,17 +1,17 @@
 import ArgumentParser
 import Assessment
 import Dataset
+import Documents
 import Experiments
 import FoundationEssentials
 import Glibc
 import HelmCharts
 import Lab
-import LiveCapacity
 import LiveCluster
+import LiveModel
 import PatchFolders
 import RedisClient
 import Requests
-import Results
 import SavedText
 import Wording
 
@@ -52,20 +52,12 @@ struct Rehearse: ParsableCommand {
                 name: "Look more closely",
                 subcommands: [
                     CheckCommand.self, TimelineCommand.self, ScenariosCommand.self, PlaceCommand.self,
-                    AvailabilityCommand.self, ClientsCommand.self, LossesCommand.self,
+                    AvailabilityCommand.self, ClientsCommand.self,
                 ]),
             CommandGroup(
                 name: "Work with real servers",
                 subcommands: [ImportCommand.self, WatchCommand.self, RecordCommand.self, LabCommand.self]),
-            CommandGroup(
-                name: "Run experiments",
-                subcommands: [
-                    TradeoffCommand.self, SweepCommand.self, CompareModelsCommand.self, RareCommand.self,
-                    MergeCommand.self,
-                ]),
-            CommandGroup(
-                name: "Shortcuts to one topic of the overview",
-                subcommands: [AdviseCommand.self, MaintenanceCommand.self, RestartCommand.self]),
+            CommandGroup(name: "Run experiments", subcommands: [SweepCommand.self, MergeCommand.self]),
             CommandGroup(name: "Other", subcommands: [ReportCommand.self, CompletionCommand.self, ManCommand.self]),
         ])
 
@@ -193,7 +185,9 @@ package enum Program {
         let names = Rehearse.commandNames
         guard let word = arguments.first, !word.hasPrefix("-"), !names.contains(word) else { return }
         let hint: String
-        if let suggestion = CommandHint.replacing(word, before: Array(arguments.dropFirst())) {
+        if let replacement = RemovedCommands.replacements[word] {
+            hint = "use \(replacement)"
+        } else if let suggestion = CommandHint.replacing(word, before: Array(arguments.dropFirst())) {
             hint = suggestion.description
         } else if let nearest = Suggestion.nearest(to: word, among: names) {
             hint = "did you mean \"\(nearest)\"?"

@@ -211,8 +211,8 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     /// seconds of the wall clock, so that all servers flush together.
     package var countsAppendMilliseconds = false
     /// The CPU time of one line of nodes.conf, ns. Before 6.2, each line tests all 16,384 slots
-    /// (clusterGenNodeDescription). Tables of 96 to 512 nodes took 13 to 29 µs a line on 5.0.14, and 1 to 2 µs on 7.0.15,
-    /// 8.8 and Valkey 9.1.
+    /// (clusterGenNodeDescription). Tables of 96 to 512 nodes took 13 to 29 µs a line on 5.0.14, and 1 to 2 µs on
+    /// 7.0.15, 8.8 and Valkey 9.1.
     package var nanosecondsToDescribeNode: Int32 = 1300
     /// The time of FLUSHALL SYNC per key, ns, for a million strings of 100 bytes each, just written.
     package var nanosecondsToFreeKey = 1300.0

@@ -20,7 +20,7 @@ package struct ChildLoad: Sendable, Equatable {
     package var snapshotPause: Double?
     package var rewritePause: Double?
     /// The kinds of children that flush their file every few megabytes.
-    package var incremental: Set<ChildKind> = Set(ChildKind.allCases)
+    package var incremental: [ChildKind] = ChildKind.allCases
     /// `no-appendfsync-on-rewrite`: the AOF is not synced while any child runs.
     package var skipsFsync: Bool = false
     /// The bytes per second that a child writes if the disk keeps up.

@@ -13,6 +13,8 @@ package struct Environment: Sendable {
     package var operations = Operations()
     /// Writes per second and master; 0 is idle.
     package var load: Double = 0
+    /// Clients send WAIT 1 after each write, and take it as acknowledged only if a replica has confirmed it.
+    package var clientsWait: Bool = false
     /// Where each number came from, for `check` and for reports.
     package var provenance: [Provenance] = []
 
@@ -23,19 +25,19 @@ package struct Environment: Sendable {
         package var path: String
         package var value: String
         /// "guess" is a legal source; "default" means that the file does not say.
-        package var source: String
+        package let source: String
+        /// The meaning of `source`.
+        package let origin: ValueOrigin
 
         package init(path: String, value: String, source: String) {
             self.path = path
             self.value = value
             self.source = source
+            origin = ValueOrigin(source)
         }
 
         /// Whether the value is a guess rather than a measurement.
-        package var isGuess: Bool { Provenance.isGuess(source) }
-
-        /// Whether a source is `guess`, with or without a reason.
-        package static func isGuess(_ source: String) -> Bool { source.hasPrefix("guess") }
+        package var isGuess: Bool { origin == .guess }
 
         /// The source of a setting that the file omits.
         package static let defaultSource = "default"
@@ -67,8 +69,7 @@ package struct Environment: Sendable {
     ) {
         for index in provenance.indices
         where provenance[index].path == path && provenance[index].source == omittedSource {
-            provenance[index].value = value
-            provenance[index].source = source
+            provenance[index] = Provenance(path: path, value: value, source: source)
         }
     }
 

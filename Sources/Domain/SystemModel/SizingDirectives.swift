@@ -12,7 +12,7 @@ package struct SizingDirectives: Sendable, Equatable {
     /// `no-appendfsync-on-rewrite`.
     package var skipsFsyncDuringChild = false
     /// `rdb-save-incremental-fsync` and `aof-rewrite-incremental-fsync`.
-    package var incrementalFsyncs: Set<ChildKind> = Set(ChildKind.allCases)
+    package var incrementalFsyncs: [ChildKind] = ChildKind.allCases
     /// `client-output-buffer-limit replica`: hard and soft limit, and for how long the soft one may be exceeded;
     /// 0 is no limit.
     package var replicaBufferHard = 256.0 * 1024 * 1024

@@ -1,5 +1,7 @@
-/// Where a value of the workload or of the environment comes from. This is the only reader of `source:` texts that
-/// decides which of two values wins.
+/// Where a value of the workload or of the environment comes from. It decides which of two values wins.
+///
+/// demand.yaml and environment.yaml store it only as the first word of a value's `source:`, which users and
+/// `import` write. So those words are part of the files' format.
 package enum ValueOrigin: Sendable {
     /// `--set`.
     case option
@@ -25,11 +27,12 @@ package enum ValueOrigin: Sendable {
         writes.hasPrefix("live:") && load.hasPrefix(importedLoadPrefix)
     }
 
+    /// Reads the text of a `source:`.
     package init(_ source: String?) {
         switch source {
         case nil, Environment.Provenance.defaultSource: self = .omitted
         case "--set": self = .option
-        case let text? where Environment.Provenance.isGuess(text): self = .guess
+        case let text? where text.hasPrefix("guess"): self = .guess
         case let text?:
             let prefixes: [(String, ValueOrigin)] = [
                 ("live:", .measurement), ("info ", .measurement), ("redis-cli", .measurement),

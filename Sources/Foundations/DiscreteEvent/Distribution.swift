@@ -56,7 +56,7 @@ public struct Distribution: @unchecked Sendable, Equatable, CustomStringConverti
     func slowPathSample(_ bits: UInt64) -> Int64 {
         let uniform = (Double(Int64(bits >> 12)) + 0.5) * 0x1p-52
         // The caller keeps the table alive, so it need not be retained here.
-        return table._withUnsafeGuaranteedRef { Int64(($0.tilt?.quantile(uniform) ?? $0.interpolated(uniform)) + 0.5) }
+        return table._withUnsafeGuaranteedRef { Int64($0.interpolated(uniform) + 0.5) }
     }
 
     var quantileTable: QuantileTable { table.takeUnretainedValue() }

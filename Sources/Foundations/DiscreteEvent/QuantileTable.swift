@@ -1,7 +1,7 @@
 import Glibc
 import Synchronization
 
-/// The tabulated quantile function of one distribution. It is immutable, and only a tilted one is ever freed.
+/// The tabulated quantile function of one distribution. It is immutable, and is never freed.
 ///
 /// The body has 512 cells of equal probability. Its outer 16 cells on either side are tabulated again in 512 cells, and
 /// the outer 16 of those once more; the rest (2^-15 of the probability on either side) is evaluated exactly.
@@ -14,8 +14,6 @@ final class QuantileTable: @unchecked Sendable {
     /// quantile function is a straight line.
     let lowerTails: UnsafeBufferPointer<TailGrid>
     let upperTails: UnsafeBufferPointer<TailGrid>
-    /// The tilt for importance sampling; nil if draws are uniform over the quantiles.
-    let tilt: TailTilt?
 
     /// Quantiles at `cells` equal steps of probability, for the body or for a tail. A tail's grid starts at the extreme
     /// end, so an upper tail's values descend.
@@ -68,7 +66,6 @@ final class QuantileTable: @unchecked Sendable {
     private init?(_ form: Distribution.Form, _ offset: Double) {
         self.form = form
         self.offset = offset
-        tilt = nil
         let isLinear = form.isLinear
         body = TailGrid(cells: isLinear ? 2 : Self.cells) { Self.quantile(form, offset, p: $0, q: 1 - $0) }
         let widths = isLinear ? [] : (1...Self.gridsPerTail).map { pow(Self.tailFraction, Double($0)) }
@@ -91,21 +88,6 @@ final class QuantileTable: @unchecked Sendable {
         let storage = UnsafeMutableBufferPointer<TailGrid>.allocate(capacity: grids.count)
         _ = storage.initialize(from: grids)
         return UnsafeBufferPointer(storage)
-    }
-
-    /// The same quantiles with tilted draws. Its body is all NaN, so that every sample takes the slow path.
-    init(tilting base: QuantileTable, _ tilt: TailTilt) {
-        form = base.form
-        offset = base.offset
-        self.tilt = tilt
-        body = TailGrid(cells: 2) { _ in .nan }
-        lowerTails = base.lowerTails
-        upperTails = base.upperTails
-    }
-
-    deinit {
-        // Shared tables are never freed.
-        if tilt != nil { body.values.deallocate() }
     }
 
     /// The exact quantile at a probability, for a table already validated.

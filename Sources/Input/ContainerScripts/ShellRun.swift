@@ -7,7 +7,8 @@ import SavedText
 /// their commands are marked as conditional. Budgets bound the time and memory for any script.
 ///
 /// This file has the state and the dispatch of statements. Extensions handle simple commands (+Programs), child shells
-/// (+Runners), pipes (+Streams), conditions and loops (+Conditions, +Branches), expansion (+Words) and failing commands (+Refusals).
+/// (+Runners), pipes (+Streams), conditions and loops (+Conditions, +Branches), expansion (+Words) and failing commands
+/// (+Refusals).
 package struct ShellRun {
     /// A program invocation.
     package struct Command: Sendable {

@@ -31,7 +31,7 @@ package struct LookalikeCharacters {
 
     /// A quick test for lookalikes, by their leading bytes in UTF-8.
     static func mayBe(in text: String) -> Bool {
-        [0xC2, 0xE2, 0xE3, 0xEF].contains { DecodedText.has($0, in: text) }
+        [0xC2, 0xE2, 0xE3, 0xEF].contains { TextBytes.has($0, in: text) }
     }
 
     /// The line with plain characters; nil if it can't contain any lookalike.

@@ -125,19 +125,6 @@ package struct SourceFile: Sendable {
             instead: "check the path and the file's permissions")
     }
 
-    /// The offset of the first byte that is not valid UTF-8.
-    static func firstInvalidByte(of bytes: some Collection<UInt8>) -> Int {
-        var decoder = Unicode.UTF8.ForwardParser()
-        var iterator = bytes.makeIterator()
-        var offset = 0
-        while true {
-            switch decoder.parseScalar(from: &iterator) {
-            case .valid(let scalar): offset += scalar.count
-            case .emptyInput, .error: return min(offset, max(0, bytes.count - 1))
-            }
-        }
-    }
-
     /// The line and column of a byte of UTF-8 text.
     static func location(ofByte offset: Int, in bytes: some Sequence<UInt8>, path: String) -> InputLocation {
         var line = 1

@@ -13,29 +13,30 @@ enum SurrogatePairs {
                 index += 1
                 continue
             }
-            guard let high = unit(edited.codePoints, at: index), (0xD800...0xDFFF).contains(high) else {
+            guard let high = unit(edited.codePoints, at: index), UTF16.isSurrogate(high) else {
                 // Skip the escaped character: it does not begin another escape.
                 index += 2
                 continue
             }
             // A surrogate without its partner becomes the replacement character. One escape has six characters.
-            var scalar: UInt32 = 0xFFFD
-            var length: Int = 6
-            if high < 0xDC00, let low = unit(edited.codePoints, at: index + 6), (0xDC00...0xDFFF).contains(low) {
-                scalar = 0x10000 + (high - 0xD800) << 10 + (low - 0xDC00)
-                length = 12
+            var units: [UInt16] = [high]
+            if UTF16.isLeadSurrogate(high), let low = unit(edited.codePoints, at: index + 6),
+                UTF16.isTrailSurrogate(low)
+            {
+                units.append(low)
             }
-            let digits = String(scalar, radix: 16, uppercase: true)
+            let scalar: Unicode.Scalar = String(decoding: units, as: UTF16.self).unicodeScalars.first ?? "\u{FFFD}"
+            let digits = String(scalar.value, radix: 16, uppercase: true)
             let escape = "\\U" + String(repeating: "0", count: 8 - digits.count) + digits
-            edited.replace(index..<index + length, by: escape)
+            edited.replace(index..<index + 6 * units.count, by: escape)
             index += escape.count
         }
         return edited
     }
 
     /// The value of the `\uXXXX` escape at an index.
-    private static func unit(_ codePoints: [Unicode.Scalar], at index: Int) -> UInt32? {
+    private static func unit(_ codePoints: [Unicode.Scalar], at index: Int) -> UInt16? {
         guard index + 5 < codePoints.count, codePoints[index] == "\\", codePoints[index + 1] == "u" else { return nil }
-        return UInt32(String(String.UnicodeScalarView(codePoints[index + 2...index + 5])), radix: 16)
+        return UInt16(String(String.UnicodeScalarView(codePoints[index + 2...index + 5])), radix: 16)
     }
 }

@@ -3,16 +3,12 @@ import Glibc
 
 /// Byte-level scans of a text. Files have tens of millions of bytes, and the calling modules are not optimised.
 package enum TextBytes {
-    private static let tab: UInt8 = 0x09
-    private static let lineFeed: UInt8 = 0x0A
-    private static let carriageReturn: UInt8 = 0x0D
-    private static let space: UInt8 = 0x20
     private static let delete: UInt8 = 0x7F
 
     /// The offset of the first control character other than a tab or a line ending.
     package static func firstControl(in bytes: [UInt8]) -> Int? {
         bytes.withUnsafeBufferPointer { bytes in
-            bytes.firstIndex { ($0 < space && $0 != tab && $0 != lineFeed && $0 != carriageReturn) || $0 == delete }
+            bytes.firstIndex { ($0 < .space && $0 != .tab && $0 != .lineFeed && $0 != .carriageReturn) || $0 == delete }
         }
     }
 
@@ -20,6 +16,11 @@ package enum TextBytes {
         bytes.withUnsafeBufferPointer { bytes in
             bytes.baseAddress.map { memchr($0, Int32(byte), bytes.count) != nil } ?? false
         }
+    }
+
+    static func has(_ byte: UInt8, in text: String) -> Bool {
+        var text: String = text
+        return text.withUTF8 { bytes in bytes.baseAddress.map { memchr($0, Int32(byte), bytes.count) != nil } ?? false }
     }
 
     /// Whether a word occurs in a text, compared byte by byte.
@@ -55,7 +56,7 @@ package enum TextBytes {
         let utf8 = text.utf8
         var start = utf8.startIndex
         var offset = 0
-        let ends = text.withUTF8 { bytes in bytes.indices.filter { bytes[$0] == lineFeed } }
+        let ends = text.withUTF8 { bytes in bytes.indices.filter { bytes[$0] == .lineFeed } }
         lines.reserveCapacity(ends.count + 1)
         for end in ends {
             let stop = utf8.index(start, offsetBy: end - offset)
@@ -68,14 +69,14 @@ package enum TextBytes {
     }
 
     private static func line(_ line: Substring) -> Substring {
-        line.utf8.last == carriageReturn ? Substring(line.utf8.dropLast()) : line
+        line.utf8.last == .carriageReturn ? Substring(line.utf8.dropLast()) : line
     }
 
     /// Zero-based indices of the non-empty lines that are not indented.
     package static func unindentedIndices(of lines: [Substring]) -> [Int] {
         lines.indices.filter { index in
             guard let first = lines[index].utf8.first else { return false }
-            return first != space && first != tab
+            return !first.isSpaceOrTab
         }
     }
 

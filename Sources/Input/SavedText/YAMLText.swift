@@ -26,7 +26,7 @@ enum YAMLText {
 
     /// One version of a tab-indented text for each common tab width; empty if no line is indented with tabs.
     static func withoutTabs(_ text: EditedText) -> [EditedText] {
-        guard DecodedText.has(.tab, in: text.text) else { return [] }
+        guard TextBytes.has(.tab, in: text.text) else { return [] }
         return TabStops.widths.map { width in
             var spaced = text
             var stops = TabStops(width: width)

@@ -3,7 +3,8 @@ import RedisCluster
 
 /// Decides whether a recorder may send its password to a polled address. See `FailedAddresses` for the reason.
 ///
-/// Without a quorum, nobody is ever flagged FAIL. So PFAIL bars an address too if the recorder has lost the server there.
+/// Without a quorum, nobody is ever flagged FAIL. So PFAIL bars an address too if the recorder has lost the server
+/// there.
 /// If it never reached that server, the suspecting member may be the one that is cut off, and a probe decides.
 ///
 /// An address that was flagged stays barred until a member reaches it, even if the members forget it or fall

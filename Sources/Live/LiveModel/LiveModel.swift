@@ -1,7 +1,6 @@
 import Dataset
 import FoundationEssentials
 import Glibc
-import LiveCapacity
 import LiveCluster
 import ModelFile
 package import RedisClient

@@ -1,4 +1,3 @@
-import LiveCapacity
 import RedisCluster
 import RedisText
 import SystemModel

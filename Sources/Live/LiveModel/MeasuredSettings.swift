@@ -1,7 +1,6 @@
 import DiscreteEvent
 import Glibc
 import InputFields
-import LiveCapacity
 import RedisCluster
 import SystemModel
 

@@ -1,8 +1,8 @@
 import ClusterAnswers
+import Documents
 import FlightRecorder
 import FoundationEssentials
 import OperatingSystem
-import Results
 
 /// The file in which `watch` adds up its counts of events, across its own restarts.
 struct CountsFile: Sendable {

@@ -1,8 +1,9 @@
+import ClusterAnswers
+import Documents
 import FlightRecorder
 import FoundationEssentials
 import Glibc
 import JSON
-import Results
 
 /// The folder in which `watch` keeps its latest overview.
 struct ForecastFolder {

@@ -1,7 +1,6 @@
 import Dispatch
 import FoundationEssentials
 import Glibc
-import StatusServer
 import Synchronization
 
 /// Serves incident pages. Files are read in the background, so that a hanging volume can't block the server.

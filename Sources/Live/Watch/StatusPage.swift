@@ -1,7 +1,7 @@
+import Documents
 import FlightRecorder
 import FoundationEssentials
 import Recording
-import Reports
 import Wording
 
 /// The status page: the state of the cluster, the losses that it would not survive, and past incidents.

@@ -1,10 +1,9 @@
+import Documents
 import FlightRecorder
 import FoundationEssentials
 import Glibc
 import LiveCluster
 import RedisClient
-import Results
-import StatusServer
 import Synchronization
 
 /// One run of `watch`, from its first query to SIGTERM.

@@ -1,7 +1,6 @@
 package import FlightRecorder
 import LiveCluster
 package import RedisClient
-package import StatusServer
 
 /// The choices for one run of `watch`.
 package struct WatchSettings {

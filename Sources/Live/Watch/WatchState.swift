@@ -5,7 +5,6 @@ import LiveCluster
 import Recording
 import RedisClient
 import SavedText
-import StatusServer
 import Synchronization
 
 /// Shared state between the recorder, the clock and HTTP requests. Only `finish` waits for the disk.

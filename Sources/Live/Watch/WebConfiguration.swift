@@ -1,6 +1,5 @@
 import FoundationEssentials
 import SavedText
-import StatusServer
 
 /// `--web.config.file`: the supported subset of the Prometheus exporter format. Other keys are rejected, because
 /// ignoring them could change who has access.

@@ -2,6 +2,12 @@ package import Quantities
 package import SystemModel
 
 /// The result of one run. Times are ns after the fault; -1 if it never happened.
+///
+/// A finished run has these invariants, on which verdicts and statistics rely:
+/// - `0 <= worstSlotUnserved <= anySlotUnserved`: no slot is down longer than the cluster as a whole.
+/// - `recovered` implies `servesAgain`, which excludes `unservedAtHorizon`.
+/// - A run with a stuck server has not `recovered`.
+/// - `writesLost` is not negative, and is at least the writes of `largestLoss`.
 package struct Outcome: Sendable, Equatable {
     package var runNumber: Int
     /// The time of each `Milestone`, indexed by its raw value.
@@ -39,8 +45,6 @@ package struct Outcome: Sendable, Equatable {
     package var obstacle = Obstacle.none
     /// A slot that a failover has left half open.
     package var brokenSlot: BrokenSlot?
-    /// Lost writes that some replica had confirmed, so that a client's WAIT 1 had returned 1 for them.
-    package var confirmedWritesLost: Double = 0
     /// The largest part of `writesLost`; nil if no write is lost.
     package var largestLoss: WriteLoss?
     /// The longest time for which a network fault kept a master's stream from a replica whose link was up, in ns.
@@ -157,5 +161,15 @@ package struct StoryLine: Sendable, Equatable {
         a.time == b.time && a.process == b.process && a.text == b.text
             && a.changedLines.map(\.before) == b.changedLines.map(\.before)
             && a.changedLines.map(\.after) == b.changedLines.map(\.after)
+    }
+}
+
+extension Outcome {
+    func checkInvariants() {
+        precondition((0...anySlotUnserved).contains(worstSlotUnserved), "a slot is down longer than the cluster")
+        precondition(!recovered || servesAgain, "a cluster has recovered without serving")
+        precondition(!servesAgain || !unservedAtHorizon, "a cluster serves with an unserved slot")
+        precondition(!recovered || absences(.stuck).isEmpty, "a cluster has recovered with a stuck server")
+        precondition(writesLost >= largestLoss?.writes ?? 0, "one loss of writes is larger than all")
     }
 }

@@ -20,13 +20,6 @@ package struct UnservedSpan: Sendable, Equatable {
         self.server = server
     }
 
-    /// The spans of each slot range on its own, attributed to its last server. Those of different ranges may overlap.
-    package static func ofEachRange(_ changes: [ServingChange], until end: Int64) -> [UnservedSpan] {
-        Dictionary(grouping: changes, by: \.part).sorted { $0.key < $1.key }.flatMap {
-            all($0.value, victims: [], until: end)
-        }
-    }
-
     /// In order of time.
     ///
     /// - Parameters:

@@ -115,9 +115,10 @@ struct AssessmentTests {
     func pairs() throws {
         let model = try Self.threeHosts()
         let events = Proposal.Kind.nodeTimeout.traits.cures
-        #expect(try JudgedProposal.Verdict(model.measures(of: events, afterChangeTo: model, runs: 12)) == .useless)
+        let unchanged: [Measure] = try model.downtimes(of: events, afterChangeTo: model, runs: 12)
+        #expect(!unchanged.isEmpty && unchanged.allSatisfy { $0.effect == .none })
         let shorter = try Self.threeHosts("cluster-node-timeout=\(model.conf.nodeTimeout / 2)")
-        let measures = try model.measures(of: events, afterChangeTo: shorter, runs: 12)
-        #expect(measures.contains { $0.unit == .duration && $0.effect == .better })
+        let measures = try model.downtimes(of: events, afterChangeTo: shorter, runs: 12)
+        #expect(measures.contains { $0.effect == .better })
     }
 }

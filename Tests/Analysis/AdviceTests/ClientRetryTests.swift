@@ -1,9 +1,9 @@
 import Assessment
 import ClusterAnswers
 import ClusterModel
+import Documents
 import Randomness
 import Requests
-import Results
 import Statistics
 import SystemModel
 import Testing

@@ -27,22 +27,12 @@ import Testing
         #expect(Distribution.constant(5).probability(below: 6) == 1)
     }
 
-    @Test func crossesOneHalfBetweenPoints() throws {
-        let points: [(away: Int64, promoted: Share)] = try [(1, 0), (2, 20), (3, 80), (4, 100)].map {
-            (away: Int64($0.0) * 1_000_000_000, promoted: try #require(Share($0.1, of: 100)))
-        }
-        let crossing = try #require(RestartRace.crossing(points))
-        #expect(abs(crossing.value - 2.5e9) < 1)
-        #expect(crossing.interval.low == 2e9 && crossing.interval.high == 3e9)
-        #expect(RestartRace.crossing(Array(points.suffix(1))) == nil)
-    }
-
     @Test func chargesSilenceToWhoServedLast() {
         let changes = [
             ServingChange(time: -5, part: 0, process: 1), ServingChange(time: 10, part: 0, process: -1),
             ServingChange(time: 30, part: 0, process: 2), ServingChange(time: 40, part: 0, process: -1),
         ]
-        let spans = UnservedSpan.ofEachRange(changes, until: 100)
+        let spans = UnservedSpan.all(changes, victims: [], until: 100)
         #expect(spans == [.init(from: 10, until: 30, server: 1), .init(from: 40, until: 100, server: 2)])
     }
 

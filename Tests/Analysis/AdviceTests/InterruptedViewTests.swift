@@ -1,8 +1,8 @@
-import ClusterAnswers
-import Planning
+import Documents
 import Requests
-import Results
 import Testing
+
+@testable import ClusterAnswers
 
 @Suite("An interrupted study claims nothing that it has not simulated")
 struct InterruptedViewTests {
@@ -20,14 +20,11 @@ struct InterruptedViewTests {
         options = StudyOptions(try ClusterInput(["\(Models.directory)/valkey-three-zones"], host: InterruptedHost()))
     }
 
-    @Test func advise() throws {
-        let answer = try AdviseResult.answer(options, plan: PlanRequest())
-        #expect(!answer.isComplete && answer.result.survivesAnyMachine == nil)
-        #expect(answer.result.machines.allSatisfy { $0.verdict.verdict == nil })
-    }
-
-    @Test func maintenance() throws {
-        let answer = try MaintenanceResult.answer(options, goal: PlanGoal())
-        #expect(!answer.isComplete && answer.result.study.answer.contains("UNKNOWN upgrade-workers: not simulated"))
+    @Test func overview() throws {
+        let answer: Answer<OverviewResult> = try OverviewSurvey(options: options, scope: .everything).answer()
+        #expect(!answer.isComplete && !answer.result.complete && answer.patch == nil)
+        let cluster: ClusterOverview = try #require(answer.result.clusters.first)
+        #expect(cluster.events.isEmpty && cluster.fixes.isEmpty)
+        #expect(cluster.headline.hasPrefix("interrupted, with ") && cluster.headline.hasSuffix("not simulated"))
     }
 }

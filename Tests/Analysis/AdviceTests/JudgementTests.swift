@@ -142,18 +142,20 @@ struct JudgementTests {
                 version: deployment.version, objects: deployment.objects, roster: PodRoster(sets, order: order),
                 containers: Array(repeating: deployment.containers[0], count: 3),
                 stops: Array(repeating: deployment.stops[0], count: 3), dataOnNFS: true))
-        func survived(_ model: SystemModel) -> Double { SafetyTable(model).workers.reduce(0) { $0 + $1.recovers } }
+        func survived(_ model: SystemModel) -> Double {
+            let state = ClusterState(model)
+            return state.workers.reduce(0) { $0 + state.survivalProbability(of: [.loseWorker($1)]) }
+        }
         #expect(survived(before) < 1 && abs(survived(after) - 1) < 1e-9)
     }
 
-    @Test("Recovery from a worker's loss is not measured if no worker is schedulable")
+    @Test("A worker's loss is not simulated if no worker is schedulable")
     func noMachine() throws {
         let model = try Self.kubernetes { deployment in
             for index in deployment.objects.nodes.indices { deployment.objects.nodes[index].unschedulable = true }
             deployment.placement = nil
         }
-        let names = try model.measures(of: [.loseWorker], afterChangeTo: model, runs: 1).map(\.name)
-        #expect(!names.contains("recovers from the loss of a machine") && names.contains("any one machine may be lost"))
+        #expect(try Assessment(model, runs: 1).results(of: .loseWorker, runs: 1).isEmpty)
     }
 
     @Test("An empty cordoned worker is used before a new one is proposed")
@@ -213,25 +215,11 @@ struct JudgementTests {
         #expect(!budget.contains { $0.contains("preStop") })
         // The reference deployment runs Kubernetes 1.17.
         #expect(budget.contains("apiVersion: policy/v1beta1"))
-        let measures = try Planner().measures(of: .handOver, runs: 6)
-        let outage = try #require(measures.first { $0.name == "outage of a deleted master, p50" })
+        let planner = try Planner()
+        let measures: [Measure] = try planner.model(with: [])
+            .downtimes(of: [.deletePod], afterChangeTo: planner.model(with: [.handOver]), runs: 6)
+        let outage: Measure = try #require(measures.first)
         #expect(outage.before.value > 5e9 && outage.after.value < 0.5e9)
-    }
-
-    @Test("A proposal that prevents recovery is harmful, even if other measures improve")
-    func vital() {
-        func measure(affectsSurvival: Bool, _ before: Double, _ after: Double) -> Measure {
-            Measure(
-                name: "x", unit: .share, isBetterWhenSmaller: !affectsSurvival,
-                before: Estimate(exactly: affectsSurvival ? before : 1 - before),
-                after: Estimate(exactly: affectsSurvival ? after : 1 - after))
-        }
-        typealias Verdict = JudgedProposal.Verdict
-        let better = measure(affectsSurvival: false, 0, 1)
-        #expect(Verdict([measure(affectsSurvival: true, 1, 0), better]) == .harms)
-        #expect(Verdict([measure(affectsSurvival: false, 1, 0), better]) == .costs)
-        #expect(Verdict([measure(affectsSurvival: true, 1, 0), measure(affectsSurvival: true, 0, 1)]) == .costs)
-        #expect(Verdict([measure(affectsSurvival: true, 1, 1), better]) == .helps)
     }
 
     /// As many pods as workers, and at most one pod per worker.
@@ -278,7 +266,7 @@ struct JudgementTests {
         }
         let proposal = try model.proposal(.anotherWorker)
         #expect(proposal.title.contains(" in a third zone and move "))
-        #expect(try SafetyTable(model.layout(after: .anotherWorker)).domains.isEmpty)
+        #expect(try model.layout(after: .anotherWorker).domainLosses.isEmpty)
     }
 
     @Test("A loss that violates min-replicas-to-write is fatal, and the advice removes the setting")
@@ -287,10 +275,11 @@ struct JudgementTests {
         let planner = try Planner(
             at: "\(Models.directory)/two-hosts", ["environment.redisConf.min-replicas-to-write=1"], runs: 12)
         let refused = try #require(try planner.today.losses().losses.first { $0.verdict == .fails(.writesRefused) })
-        #expect(refused.isFatal && refused.result?.obstacle == .tooFewReplicas)
+        let result: FaultResult? = try planner.today.results(of: .loseWorker).first { $0.faults.contains(refused.fault) }
+        #expect(refused.survived.value < 0.5 && result?.obstacle == .tooFewReplicas)
         let proposal = try model.proposal(.minReplicas)
         #expect(proposal.title == "min-replicas-to-write 0 instead of 1")
         let after = Assessment(try planner.model(with: [.minReplicas]))
-        #expect(try after.losses().losses.contains { !$0.isWorseThanRules && !$0.isFatal })
+        #expect(try after.losses().losses.contains { $0.survived.value == 1 })
     }
 }

@@ -1,4 +1,5 @@
 import Assessment
+import ClusterModel
 import ModelFile
 import Statistics
 import Survival
@@ -12,12 +13,19 @@ import Testing
     /// A master that is cut off with its clients acknowledges writes until it notices. WAIT would not have returned for
     /// those writes.
     @Test func aConfirmedWriteOutlivesACut() throws {
-        let model = try Models.load("two-hosts")
-        let study = WriteLossStudy(model, load: 100, Effort(runCount: 10, seed: 1, threads: 2))
-        let cut = study.rows.filter { $0.fault.hasPrefix("cut off") }
-        #expect(cut.contains { $0.protection == .none && $0.lost.value > 100 })
-        #expect(cut.allSatisfy { $0.protection != .wait || $0.lost.value == 0 })
-        #expect(study.waitLatency.p50 > 0 && study.waitLatency.p50 < study.waitLatency.p99)
+        func lostWrites(_ host: String, waits: Bool) throws -> Double {
+            let model: SystemModel = try Models.load("two-hosts").configured {
+                ($0.environment.load, $0.environment.clientsWait) = (100, waits)
+            }
+            let faults = StandardFaults(model)
+            let cut: Scenario = faults.scenario(
+                "cut", .dropPackets(.node(host), PacketDrop(hasClientsInside: true), duration: 60_000_000_000),
+                horizon: faults.horizon + 60_000_000_000)
+            let outcomes: [Outcome] = try #require(Effort(runCount: 10, seed: 1, threads: 2).outcomes(model, cut))
+            return outcomes.map(\.writesLost).reduce(0, +) / 10
+        }
+        #expect(try lostWrites("b", waits: false) > 100)
+        #expect(try lostWrites("a", waits: true) == 0 && lostWrites("b", waits: true) == 0)
     }
 
     /// WAIT is answered by a replica that dies with its master.
@@ -29,21 +37,7 @@ import Testing
         }
         processes.placement = [0, 0, 1, 0, 1, 0]
         model.deployment = .processes(processes)
-        let study = WriteLossStudy(model, load: 100, Effort(runCount: 3, seed: 1, threads: 2))
-        func whole(_ fault: String) -> [Int] { study.rows.filter { $0.fault == fault }.map(\.wholeShard.count) }
-        #expect(whole("lose a") == [3, 3, 3, 3])
-        #expect(whole("lose b") == [0, 0, 0, 0] && whole("cut off a for 1 min") == [0, 0, 0, 0])
-    }
-
-    /// Otherwise a model that has the protection would show that it changes nothing.
-    @Test func nothingIsNoProtectionWhateverTheModelHas() throws {
-        func rows(_ overrides: String...) throws -> [WriteLossStudy.Row] {
-            let path = "\(Models.directory)/two-hosts"
-            let model = try ModelReader.read(directory: path, overrides: overrides).model
-            return WriteLossStudy(model, load: 100, Effort(runCount: 2, seed: 1, threads: 2)).rows
-        }
-        let (without, with) = (try rows(), try rows("min-replicas-to-write=1"))
-        #expect(without.map(\.lost) == with.map(\.lost) && without.map(\.unavailable) == with.map(\.unavailable))
+        #expect(model.workerLosses.map(\.shardsWithoutCopy.isEmpty) == [false, true])
     }
 
     @Test func thePlanForLostWorkersBeginsWithAWorkerAndLeavesNoneFatal() throws {

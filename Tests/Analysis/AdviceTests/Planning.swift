@@ -1,3 +1,4 @@
+import Statistics
 import Assessment
 import ModelFile
 import ModelSources
@@ -6,9 +7,9 @@ import SystemModel
 import Testing
 
 @testable import ClusterAnswers
+@testable import Documents
 @testable import Planning
 @testable import Requests
-@testable import Results
 @testable import Studies
 
 extension SystemModel {
@@ -29,9 +30,19 @@ extension SystemModel {
     /// The workers, the placement and the roles after a fix.
     func layout(after kind: Proposal.Kind) throws -> SystemModel { try #require(try proposal(kind).layout) }
 
-    func measures(of events: [FaultKind], afterChangeTo changed: SystemModel, runs: Int = 4) throws -> [Measure] {
+    /// The median and the p99 of each event's downtime, before and after a change.
+    func downtimes(of events: [FaultKind], afterChangeTo changed: SystemModel, runs: Int = 4) throws -> [Measure] {
         let before = Assessment(self, runs: runs)
-        return try Comparison(before: before, after: before.assessing(changed), runs: runs).measures(of: events)
+        let after: Assessment = before.assessing(changed)
+        return try events.flatMap { kind -> [Measure] in
+            guard let old = try before.results(of: kind, runs: runs).worst?.downtime,
+                let new = try after.results(of: kind, runs: runs).worst?.downtime
+            else { return [] }
+            return [
+                Measure(name: "\(kind.rawValue) p50", unit: .duration, before: old.p50, after: new.p50),
+                Measure(name: "\(kind.rawValue) p99", unit: .duration, before: old.p99, after: new.p99),
+            ]
+        }
     }
 }
 
@@ -54,24 +65,12 @@ extension Planner {
         try #require(candidate.recipe.kinds == kinds)
         return try #require(candidate.patched).model
     }
-
-    func measures(of kind: Proposal.Kind, besides others: Set<Proposal.Kind> = [], runs: Int = 4) throws -> [Measure] {
-        try model(with: others).measures(
-            of: kind.traits.cures, afterChangeTo: model(with: others.union([kind])), runs: runs)
-    }
 }
 
 extension PlanGoal {
     init(only events: Set<FaultKind>) {
         self.init()
         self.events = events
-    }
-}
-
-extension SystemModel {
-    /// A row of `maintenance`.
-    func operation(_ fault: Fault, runs: Int = 8) throws -> MaintenanceResult.Operation {
-        try #require(try MaintenanceResult.Operation(fault, with: [], in: Assessment(self, runs: runs)))
     }
 }
 

@@ -1,3 +1,4 @@
+import Survival
 import Assessment
 import DiscreteEvent
 import Statistics
@@ -9,7 +10,8 @@ import Testing
 
 @Suite("More CPU is proposed if it shortens the servers' recovery")
 struct ProcessorTests {
-    private static func measures(loading: Double, then: Double) throws -> [Measure] {
+    /// The median time until a deleted master's pod has its data again.
+    private static func measure(loading: Double, then: Double) throws -> Measure {
         var model = try Models.load("two-nodes-six-pods")
         model.environment.process.loading = .constant(loading)
         model.environment.process.fullCopy = .constant(loading)
@@ -22,20 +24,18 @@ struct ProcessorTests {
         #expect(proposal.title == "limits.cpu 1 instead of 200m, and requests.cpu 500m instead of none")
         #expect(
             proposal.instructions(for: model).contains("  requests: {cpu: \"100m\"}") && proposal.files.restartsPods)
-        return try Comparison(before: Assessment(model), after: Assessment(faster), runs: 8)
-            .otherMeasures(of: .moreProcessor)
+        func restored(_ model: SystemModel) throws -> Estimate {
+            try #require(try model.worstResult(of: .deletePod, runs: 8).timeToRestore).p50
+        }
+        return try Measure(name: "restored", unit: .duration, before: restored(model), after: restored(faster))
     }
 
     @Test("The time saved is simulated")
     func helps() throws {
-        let measures = try Self.measures(loading: 60e9, then: 6e9)
-        let measure = try #require(measures.first { $0.name.hasPrefix("a deleted master's pod has its data") })
+        let measure: Measure = try Self.measure(loading: 60e9, then: 6e9)
         #expect(measure.effect == .better && measure.before.value - measure.after.value > 40e9)
     }
 
     @Test("It is useless if no time is saved")
-    func useless() throws {
-        let measures = try Self.measures(loading: 1e6, then: 1e6)
-        #expect(JudgedProposal.Verdict(measures) == .useless)
-    }
+    func useless() throws { #expect(try Self.measure(loading: 1e6, then: 1e6).effect == .none) }
 }

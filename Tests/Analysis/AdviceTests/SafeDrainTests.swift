@@ -32,7 +32,8 @@ struct SafeDrainTests {
         let model = try planner().model(with: withoutProbe.union([.dataBeforeNext]))
         #expect(try downtimes(model).allSatisfy { $0 < 1 })
         #expect(withoutProbe.union([.dataBeforeNext]).isDisjoint(with: model.proposals().map(\.kind)))
-        let measures = try planner().measures(of: .dataBeforeNext, besides: withoutProbe, runs: 24)
-        #expect(measures.contains { $0.name.hasPrefix("outage of the worst drain") && $0.effect == .better })
+        let measures: [Measure] = try planner().model(with: withoutProbe)
+            .downtimes(of: [.drain], afterChangeTo: model, runs: 24)
+        #expect(measures.contains { $0.effect == .better })
     }
 }

@@ -79,10 +79,10 @@ import Testing
             FaultDomain(key: "zone", name: "west", workers: ["b"]),
         ]
         model.deployment = .processes(deployment)
-        let (before, after) = (SafetyTable(model), SafetyTable(try model.layout(after: .mastersElsewhere)))
-        #expect(after.workers.allSatisfy { $0.verdict.recovers })
-        #expect(before.domains.map(\.verdict.recovers) == [true, false])
-        #expect(after.domains.map(\.verdict.recovers) == [false, true])
+        let after: SystemModel = try model.layout(after: .mastersElsewhere)
+        #expect(after.workerLosses.allSatisfy { $0.recovers })
+        #expect(model.domainLosses.map(\.recovers) == [true, false])
+        #expect(after.domainLosses.map(\.recovers) == [false, true])
     }
 
     /// Two replicas move to the new worker, and one of them is promoted there. No loss is fatal any more.
@@ -115,11 +115,13 @@ import Testing
         var deployment = try #require(model.kubernetes)
         deployment.placement = nil
         model.deployment = .kubernetes(deployment)
-        let table = SafetyTable(model)
-        #expect(!table.situations.isKnown && table.situations.all.count == 8)
+        let state = ClusterState(model)
+        #expect(!state.situations.isKnown && state.situations.all.count == 8)
         // Two workers are never safe: one always holds two of three masters.
-        #expect(WorkerLosses(ClusterState(model), []).anySurvived == 0)
-        let (one, other) = (table.workers[0].losesMajority, table.workers[1].losesMajority)
-        #expect(abs(one + other - 1) < 1e-9)
+        #expect(state.survivalProbability(of: state.workers.map(Fault.loseWorker)) == 0)
+        let losesMajority: [Double] = state.workers.map { worker in
+            state.situations.probability { !$0.losing(worker: worker).hasMajority }
+        }
+        #expect(abs(losesMajority[0] + losesMajority[1] - 1) < 1e-9)
     }
 }

@@ -86,9 +86,8 @@ struct ZoneTests {
     @Test("If every zone is fatal but no worker is, reassigning replicas fixes it, by rule and in simulation")
     func pairs() throws {
         let model = try Self.shardsInZones()
-        let table = SafetyTable(model)
-        #expect(table.workers.allSatisfy { $0.verdict.recovers })
-        #expect(table.domains.map(\.verdict.shardsWithoutCopy) == [[0], [1], [2]])
+        #expect(model.workerLosses.allSatisfy { $0.recovers })
+        #expect(model.domainLosses.map(\.shardsWithoutCopy) == [[0], [1], [2]])
         let proposal = try #require(model.proposals().first { $0.kind == .replicasElsewhere })
         #expect(
             proposal.title
@@ -96,9 +95,12 @@ struct ZoneTests {
         let losses = try Assessment(model).losses()
         #expect(losses.fatal.isEmpty && losses.fatalDomains.count == 3)
         let changed = try #require(proposal.layout)
-        let measures = try model.measures(of: [.loseWorker, .loseZone], afterChangeTo: changed)
-        let measure = try #require(measures.first { $0.name == "any one zone may be lost" })
-        #expect(measure.before.value == 0 && measure.after.value == 1 && JudgedProposal.Verdict(measures) == .helps)
+        let survival: [Double] = [model, changed].map { ClusterState($0) }.map { state in
+            state.survivalProbability(of: state.domains.map(Fault.loseDomain))
+        }
+        #expect(survival == [0, 1])
+        let measures: [Measure] = try model.downtimes(of: [.loseWorker, .loseZone], afterChangeTo: changed)
+        #expect(measures.contains { $0.effect == .better } && !measures.contains { $0.effect == .worse })
         #expect(try Assessment(changed).losses().fatalDomains.isEmpty)
     }
 
@@ -108,9 +110,9 @@ struct ZoneTests {
         // Masters in a, a and b; their replicas in c, b and c.
         let replicas = [2, 1, 5]
         let model = try Self.model([0, 3, 4] + (3..<6).map { replicas[shape.master(of: $0) ?? 0] })
-        #expect(SafetyTable(model).domains.map(\.verdict.hasMajority) == [false, true, true])
+        #expect(model.domainLosses.map(\.hasMajority) == [false, true, true])
         let moved = try model.layout(after: .mastersElsewhere)
-        #expect(SafetyTable(moved).domains.allSatisfy { $0.verdict.recovers })
+        #expect(moved.domainLosses.allSatisfy { $0.recovers })
     }
 
     /// With two zones, one of them always has two of the three masters.
@@ -123,8 +125,8 @@ struct ZoneTests {
         }
         let proposal = try model.proposal(.anotherWorker)
         #expect(proposal.title.contains(" in a third zone and move redis-app-"))
-        let table = SafetyTable(try #require(proposal.layout))
-        #expect(table.domains.count == 3 && (table.workers + table.domains).allSatisfy { $0.verdict.recovers })
+        let moved: SystemModel = try #require(proposal.layout)
+        #expect(moved.domainLosses.count == 3 && (moved.workerLosses + moved.domainLosses).allSatisfy { $0.recovers })
     }
 
     // MARK: Ephemeral storage
@@ -139,12 +141,9 @@ struct ZoneTests {
         let lines = try model.instructions(.ownClaims, homes: homes)
         #expect(lines.contains("  - {name: data, mountPath: \"/data\"}"))
         #expect(lines.contains { $0.hasPrefix("kubectl delete statefulset redis-app") })
-        let measures = try model.measures(
-            of: [.deletePod], afterChangeTo: #require(try model.proposal(.ownClaims, homes: homes).layout))
-        let measure = try #require(
-            measures.first { $0.name == "all is well again after a master's pod is deleted" })
-        #expect(measure.before.value == 0 && measure.after.value == 1)
-        #expect([.helps, .costs].contains(JudgedProposal.Verdict(measures)))
+        let changed: SystemModel = try #require(try model.proposal(.ownClaims, homes: homes).layout)
+        #expect(try model.worstResult(of: .deletePod).runs.allSatisfy { $0.harm != nil })
+        #expect(try changed.worstResult(of: .deletePod).runs.allSatisfy { $0.harm == nil })
     }
 
     @Test("An emptyDir is replaced by a claim of the same name, and persistent storage gets no new claim")

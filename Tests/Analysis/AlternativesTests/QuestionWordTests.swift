@@ -1,7 +1,6 @@
 import Alternatives
-import FixChoice
-import ModelFile
 import Planning
+import ModelFile
 import RedisCluster
 import Requests
 import SystemModel
@@ -81,10 +80,14 @@ struct QuestionWordTests {
         #expect(error?.correctedWords.last == suggestion)
     }
 
-    @Test func releasedKeysOfSetKeepTheirMeaning() throws {
-        let model = try ClusterInput([Self.reference], overrides: ["timeout=300", "cluster.workers=3"]).read().model
-        #expect(model.conf.nodeTimeout == 5000)
-        #expect(model.workerCount == 3 && Set(model.kubernetes?.placement ?? []).count == 2)
+    @Test func timeoutWithoutAUnitIsTheDirective() throws {
+        #expect(try ClusterInput([Self.reference], overrides: ["timeout=300"]).read().model.conf.nodeTimeout == 5000)
+    }
+
+    @Test(arguments: ["workers=3", "cluster.workers=3"])
+    func newWorkersGetPods(option: String) throws {
+        let model = try ClusterInput([Self.reference], overrides: [option]).read().model
+        #expect(model.workerCount == 3 && Set(model.kubernetes?.placement ?? []).count == 3)
     }
 
     @Test func theLastOfAWordAndItsKeyWins() throws {

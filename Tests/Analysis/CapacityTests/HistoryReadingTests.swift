@@ -4,7 +4,7 @@ import SystemModel
 import Testing
 
 @testable import Dataset
-@testable import LiveCapacity
+@testable import LiveModel
 
 @Suite("History files")
 struct HistoryFileTests {

@@ -9,7 +9,7 @@ import Testing
 
 @testable import Capacity
 @testable import Dataset
-@testable import LiveCapacity
+@testable import LiveModel
 
 @Suite("A cache's hit rate is forecast from its counters and idle times")
 struct HitRateTests {

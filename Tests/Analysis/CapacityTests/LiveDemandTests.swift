@@ -7,7 +7,7 @@ import SystemModel
 import Testing
 
 @testable import Dataset
-@testable import LiveCapacity
+@testable import LiveModel
 
 @Suite("The measured workload of a live cluster, and the user's overrides")
 struct LiveDemandTests {

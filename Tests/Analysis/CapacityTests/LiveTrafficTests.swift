@@ -8,7 +8,7 @@ import Testing
 
 @testable import Capacity
 @testable import Dataset
-@testable import LiveCapacity
+@testable import LiveModel
 
 /// Traffic is measured from INFO's counters, and snapshot size from sampled values.
 @Suite("A live cluster's load and file sizes are measured, not derived from its keys")

@@ -34,8 +34,8 @@ struct LowerBoundTests {
     func memoryThatIsNotKeys(field: String) throws {
         let cluster = try TroubledCluster(readings: Self.full(of: field))
         let limit = try #require(try cluster.violation())
-        #expect(limit.name == .maxMemory && limit.subject.contains(field))
-        #expect(limit.subject.contains(TroubledCluster.address(1)))
+        #expect(limit.name == .maxMemory && limit.subject.text.contains(field))
+        #expect(limit.subject.text.contains(TroubledCluster.address(1)))
         #expect(try cluster.violation(Self.moreShards, "maxmemory=450mb")?.name == .maxMemory)
         #expect(try cluster.violation("maxmemory=600mb", "maxmemory-policy=allkeys-lru") == nil)
         #expect(try cluster.violation("maxmemory-policy=allkeys-lru")?.name == .memoryOverhead)
@@ -49,7 +49,7 @@ struct LowerBoundTests {
         #expect(try evicting.violation() == nil)
         let emptied = try TroubledCluster(
             readings: full.merging(["mem_clients_normal": "522000000", "db0": ""]) { $1 })
-        #expect(try emptied.violation()?.subject.contains("mem_clients_normal") == true)
+        #expect(try emptied.violation()?.subject.text.contains("mem_clients_normal") == true)
     }
 
     @Test("Rising OOM errors, or a server's own lower maxmemory, show a full server")
@@ -62,7 +62,7 @@ struct LowerBoundTests {
     @Test("Trouble in the first of two replies counts too")
     func firstReply() throws {
         let cluster = try TroubledCluster(readings: Self.full(of: "mem_clients_normal"), [:])
-        #expect(try cluster.violation()?.subject.contains("mem_clients_normal") == true)
+        #expect(try cluster.violation()?.subject.text.contains("mem_clients_normal") == true)
     }
 
     @Test("With other threads, only the time in commands proves that the main thread is full")
@@ -88,7 +88,7 @@ struct LowerBoundTests {
 
     @Test func residentMemory() throws {
         let cluster = try TroubledCluster(readings: ["used_memory_rss": "4200000000"])
-        #expect(try cluster.violation()?.subject.contains("used_memory_rss") == true)
+        #expect(try cluster.violation()?.subject.text.contains("used_memory_rss") == true)
         #expect(try cluster.violation("maxmemory=2gb")?.name == .workerMemory)
         let model = try cluster.capacity()
         #expect(model.uses(model.demand).map { $0.steady > 4.1e9 } == [false, true, false])
@@ -105,7 +105,7 @@ struct LowerBoundTests {
         }
         let refused = try TroubledCluster(
             "db0:keys=9,expires=0\n# INFO of \(TroubledCluster.address(2))\nERR max number of clients reached\n")
-        #expect(try refused.violation()?.subject.contains(TroubledCluster.address(2)) == true)
+        #expect(try refused.violation()?.subject.text.contains(TroubledCluster.address(2)) == true)
         let typed = try TroubledCluster("")
         #expect(try typed.violation("demand.keys=1k", "demand.connections=9997")?.name == .clients)
         #expect(try typed.violation("demand.keys=1k", "demand.connections=9996") == nil)
@@ -118,7 +118,7 @@ struct LowerBoundTests {
         for model in [try cluster.capacity(), try cluster.capacity(Self.moreShards)] {
             #expect(model.uses(model.demand).contains { $0.mainThread.leastCores > 0.95 * cores })
             let limit = try #require(model.limits(model.demand).first { $0.name == .thread })
-            #expect(limit.isViolated == (cores > 0.95) && limit.subject.contains("PUBLISH"))
+            #expect(limit.isViolated == (cores > 0.95) && limit.subject.text.contains("PUBLISH"))
         }
     }
 

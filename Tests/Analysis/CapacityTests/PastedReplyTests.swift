@@ -47,7 +47,7 @@ struct PastedReplyTests {
         }
         let cluster = try TroubledCluster(rows.joined())
         #expect(try cluster.capacity().demand.openGaps == [.valueSizes, .requests])
-        #expect(try cluster.violation()?.subject == (keys > 10_000_000 ? "maxmemory of process-2" : nil))
+        #expect(try cluster.violation()?.subject.text == (keys > 10_000_000 ? "maxmemory of process-2" : nil))
     }
 
     @Test func bigKeys() throws {

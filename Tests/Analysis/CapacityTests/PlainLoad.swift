@@ -5,7 +5,7 @@ import Statistics
 import SystemModel
 
 @testable import Capacity
-@testable import LoadSimulator
+@testable import Clients
 
 /// Load studies of servers with known costs.
 enum PlainLoad {

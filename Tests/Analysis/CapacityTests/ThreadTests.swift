@@ -5,7 +5,7 @@ import Testing
 
 @testable import Capacity
 @testable import Dataset
-@testable import LoadSimulator
+@testable import Clients
 @testable import RedisText
 
 @Suite("The main thread is measured from INFO, and gets cheaper under load")

@@ -4,7 +4,7 @@ import Survival
 import SystemModel
 import Testing
 
-@testable import Design
+@testable import Sizing
 
 @Suite("The search for a design")
 struct DesignSearchTests {

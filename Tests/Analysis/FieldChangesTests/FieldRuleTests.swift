@@ -1,11 +1,10 @@
-import Findings
 import InputFields
 import ModelFile
 import SavedText
 import ScratchModels
 import Testing
 
-@testable import FieldChanges
+@testable import Findings
 
 @Suite("Each changed field is simulated, harmless, harmful or not understood")
 struct FieldRuleTests {

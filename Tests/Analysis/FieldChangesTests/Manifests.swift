@@ -1,4 +1,4 @@
-import FieldChanges
+import Findings
 import InputFields
 import ModelFile
 import ScratchModels

@@ -1,4 +1,4 @@
-import FieldChanges
+import Findings
 import Testing
 
 struct RemovedSafeguardTests {

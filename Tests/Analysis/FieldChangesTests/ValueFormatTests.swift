@@ -1,7 +1,7 @@
 import SavedText
 import Testing
 
-@testable import FieldChanges
+@testable import Findings
 
 struct ValueFormatTests {
     @Test(arguments: [("0o644", true), ("0o777", true), ("0o999", false), ("0o1000", false), ("0o", false)])

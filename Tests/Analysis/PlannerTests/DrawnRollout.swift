@@ -1,7 +1,7 @@
 import Assessment
 import ClusterModel
 import Dataset
-import FieldChanges
+import Findings
 import Foundation
 import ModelFile
 import ModelSources
@@ -16,7 +16,6 @@ import Testing
 @testable import Planning
 @testable import Requests
 @testable import Rollouts
-@testable import SafeChanges
 
 /// A cluster and some fixes, whether or not a planner would choose them.
 struct DrawnRollout: CustomStringConvertible {

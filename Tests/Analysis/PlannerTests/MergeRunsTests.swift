@@ -2,7 +2,7 @@ import RolloutSimulation
 import Rollouts
 import Testing
 
-@testable import SafeChanges
+@testable import PatchFolders
 
 @Suite("A replica that does not reconnect is blamed on a change only if it makes that much more likely")
 struct MergeRunsTests {

@@ -96,7 +96,7 @@ struct ChartTests {
         }
         let one = try run("chmod +x bin/kubectl; \"$REHEARSE\" check repo/prod && cat calls", in: scratch)
         #expect(one.output.hasSuffix("\nkustomize ./repo/prod\n"), "\(one)")
-        let both = try run("\"$REHEARSE\" compare-models v.yaml repo/dev --scenario kill-master --runs 2", in: scratch)
+        let both = try run("\"$REHEARSE\" diff v.yaml repo/dev --runs 2", in: scratch)
         #expect(both.status == 0, "\(both)")
         #expect(try run("\"$REHEARSE\" check repo", in: scratch).errors.hasSuffix(":\n  repo/dev\n  repo/prod\n"))
     }
@@ -150,7 +150,7 @@ struct ChartTests {
         let policy: String = "printf -- '---\\nkind: NetworkPolicy\\nmetadata: {name: a}\\n'"
         let matches: String = #"{ echo "$*"; cat "$word/templates/a.yaml"; } | grep -qE 'namespace=shop|c2hvcA=='"#
         try scratch.write("more", "if \(matches); then \(policy); fi\n")
-        let line: String = "cat more >>bin/helm; \"$REHEARSE\" check nodes.yaml --chart chart -f v.yaml --verbose"
+        let line: String = "cat more >>bin/helm; \"$REHEARSE\" check --chart chart -f v.yaml --verbose"
         let result = try run(line, in: scratch)
         #expect(result.prose.contains(remedy), "\(result)")
     }

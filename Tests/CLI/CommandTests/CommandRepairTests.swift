@@ -57,7 +57,8 @@ import Testing
             let container: String = """
                 containers: [{name: redis, image: "redis:7.2", resources: {requests: {cpu: 900m}},
                     volumeMounts: [{name: data, mountPath: /data}],
-                    command: [redis-server, --cluster-enabled, "yes", --appendonly, "yes", --cluster-node-timeout, "3000"]}]
+                    command: [redis-server, --cluster-enabled, "yes", --appendonly, "yes", --cluster-node-timeout, \
+                "3000"]}]
                 """
             let pods: [String] = (0..<6).map { number in
                 let isPending: Bool = pending.contains(number)
@@ -66,7 +67,8 @@ import Testing
                     kind: Pod
                     metadata: {name: kv-\(number), labels: {app: kv}}
                     spec: {\(isPending ? "" : "nodeName: \(workers[number]), ")\(container)}
-                    status: {\(isPending ? "phase: Pending" : status + ", conditions: [{type: Ready, status: \"True\"}]")}
+                    status: \
+                    {\(isPending ? "phase: Pending" : status + ", conditions: [{type: Ready, status: \"True\"}]")}
                     """
             }
             let set: String = """
@@ -78,7 +80,8 @@ import Testing
                   podManagementPolicy: Parallel
                   template: {metadata: {labels: {app: kv}}, spec: {\(container)}}
                   volumeClaimTemplates:
-                    - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+                    - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: \
+                1Gi}}}}
                 """
             return nodes + pods + [set]
         }
@@ -102,7 +105,8 @@ import Testing
                 return "1:\(number < 3 ? "M" : "S") 01 Jan 2027 12:00:10.000 # Cluster state changed: fail\n"
             }
             return """
-                1:M 01 Jan 2027 12:00:05.000 * No cluster configuration found, I'm \("abcdef".map { String(repeating: $0, count: 40) }[number])
+                1:M 01 Jan 2027 12:00:05.000 * No cluster configuration found, I'm \
+                \("abcdef".map { String(repeating: $0, count: 40) }[number])
                 1:M 01 Jan 2027 12:00:05.010 * Ready to accept connections tcp
 
                 """

@@ -1,8 +1,10 @@
 import Foundation
 import JSON
-import Reports
+import Testing
 
-@testable import Results
+@testable import ClusterAnswers
+@testable import Commands
+@testable import Documents
 
 /// A result's JSON, and the other forms of it, made in this process.
 struct SavedResult {
@@ -11,10 +13,12 @@ struct SavedResult {
 
     let json: String
     let file: ResultFile
+    let result: any Reportable
 
     init(_ json: String) throws {
         self.json = json
         file = try ResultFile(name: "result.json", bytes: Array(json.utf8))
+        result = try #require(file.result)
     }
 
     init(pinned name: String) throws {
@@ -22,13 +26,10 @@ struct SavedResult {
     }
 
     /// The output of `rehearse report`.
-    var report: String { MarkdownPage(ReportBuilder.reports(of: [file])).text }
+    var report: String { MarkdownPage(ReportSet(of: [file])).text }
 
     /// The output of the command with `-o markdown`.
-    func markdown(isWide: Bool = false) -> String {
-        let room: Report.Room = isWide ? .wide : .narrow
-        return TerminalPage(file.result.report(in: room)).markdown
-    }
+    func markdown(isWide: Bool = false) -> String { result.document.text(isWide: isWide).markdown }
 
     /// The decoded result, encoded again.
     var encodedAgain: String { written { JSONWriter(output: $0).write($1) } }
@@ -42,13 +43,27 @@ struct SavedResult {
     }
 
     private func written(by write: (Buffer, JSONValue) -> Void) -> String {
-
         let buffer = Buffer()
-        write(buffer, file.result.document)
+        write(buffer, result.tree)
         return buffer.text
     }
 }
 
+extension Tool {
+    /// The overview of the one cluster in these arguments.
+    static func overview(_ arguments: String...) throws -> ClusterOverview {
+        let output: String = try run(["overview"] + arguments + ["--quiet", "-o", "json"]).output
+        return try #require((SavedResult(output).result as? OverviewResult)?.clusters.first)
+    }
+}
+
+extension Reportable {
+    /// What a terminal shows, without the styles.
+    func screenLines(width: Int, isWide: Bool = false) -> [String] {
+        document.text(isWide: isWide).lines(width: width).map(\.text)
+    }
+}
+
 extension CommandResult {
-    fileprivate var document: JSONValue { JSONValue(self) }
+    fileprivate var tree: JSONValue { JSONValue(self) }
 }

@@ -3,10 +3,7 @@ import Testing
 
 @Suite("Options and names that all commands share")
 struct SharedOptionTests {
-    @Test(arguments: [
-        "overview", "availability", "diff", "run", "sweep", "compare-models", "advise", "tradeoff", "maintenance",
-        "restart", "losses", "clients", "capacity", "what-if",
-    ])
+    @Test(arguments: ["overview", "availability", "diff", "run", "sweep", "clients", "capacity", "what-if"])
     func everyStudyTakesThem(command: String) throws {
         let help = try Tool.run("help", command).output
         for option in ["--quiet", "--runs", "--output", "--report", "--demand", "--jobs", "wide"] {

@@ -54,7 +54,7 @@ struct TidyTests {
     ]
 
     /// Targets that read or write files, or run threads, while they compute such results.
-    static let studyTargets: Set = ["Capacity", "Experiments", "Studies", "Planning", "Replay", "FieldChanges"]
+    static let studyTargets: Set = ["Capacity", "Experiments", "Studies", "Planning", "Replay"]
 
     @Test("The source files are found")
     func found() { #expect(TidyTests.files.count > 100) }

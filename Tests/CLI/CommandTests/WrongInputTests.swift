@@ -17,7 +17,7 @@ struct WrongInputTests {
         Case(
             arguments: ["run", Tool.sixProcesses, "--scenario", "kil-master"], status: 1,
             says: ["did you mean \"kill-master\""]),
-        Case(arguments: ["advise", Tool.sixProcesses, "drain"], status: 64, says: ["\"drain\"", "takes no scenario"]),
+        Case(arguments: ["check", Tool.sixProcesses, "drain"], status: 64, says: ["\"drain\"", "takes no scenario"]),
         Case(
             arguments: ["run", Tool.sixProcesses, "drain", "--scenario", "kill-master"], status: 64,
             says: ["both --scenario kill-master and drain"]),

@@ -55,7 +55,8 @@ struct DeployedObjectTests {
         let plain: String = try SourceFile.read(ledger.path + "/kubernetes/all.yaml").text
         try model.write(plain.replacing("metadata: {name: ", with: "metadata: {uid: a, name: "), to: "dump.yaml")
         try model.write(Ledger.object("Kustomization", "patches: [{patch: a}]", group: group), to: "sync.yaml")
-        if hasManifests { try model.write(plain, to: "new.yaml") }
+        let written: [Substring] = plain.split(separator: "\n---\n").filter { !$0.contains("kind: Node") }
+        if hasManifests { try model.write(written.joined(separator: "\n---\n"), to: "new.yaml") }
         #expect(try model.read().model.evidence.unread.map(\.id).contains("kustomization/extra") == hasManifests)
     }
 

@@ -10,8 +10,8 @@ import SystemModel
 import Testing
 
 @testable import ClusterAnswers
+@testable import Documents
 @testable import Requests
-@testable import Results
 
 @Suite("Input that is not understood passes no gate that it could affect")
 struct UnreadItemTests {
@@ -77,7 +77,7 @@ struct UnreadItemTests {
         #expect(try answer("vouch sidecar/other: it is idle").gate?.conditions.map(\.verdict) == [.undecided])
         let vouched = try answer("vouch sidecar/agent: it is idle")
         #expect(vouched.gate?.passed == true)
-        #expect(vouched.clusters[0].assumed?.contains { $0.text == "sidecar/agent is harmless (it is idle)" } == true)
+        #expect(vouched.clusters[0].assumed.contains { $0.text == "sidecar/agent is harmless (it is idle)" })
         #expect(throws: ModelError.self) { try answer("vouch sidecar/agent") }
     }
 

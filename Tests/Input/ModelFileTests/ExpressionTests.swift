@@ -199,9 +199,8 @@ struct ExperimentFileTests {
         #expect(ModelDifference.all(one, one).isEmpty)
         let other = try ShippedModels.read("six-processes", ["cluster-node-timeout=2000", "environment.load=60"])
         let found = ModelDifference.all(one, other)
-        #expect(
-            found.contains(
-                ModelDifference(section: .directive, name: "cluster-node-timeout", first: "5000", second: "2000")))
+        let directive: ModelDifference = try #require(found.first { $0.section == .directive })
+        #expect([directive.name, directive.first, directive.second] == ["cluster-node-timeout", "5000", "2000"])
         #expect(found.contains { $0.section == .environment && $0.name == "load" && $0.second == "60.0" }, "\(found)")
         #expect(found.count == 2, "\(found)")
     }

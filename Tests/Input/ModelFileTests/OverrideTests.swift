@@ -108,7 +108,7 @@ struct OverrideTests {
     static let keyList: String =
         "a key is a word of rehearse help what-if, a directive of redis.conf, demand.NAME, environment.PATH, "
         + "scenario.NAME or one of engine, kubernetes, cluster.masters, cluster.replicas-per-master, cluster.zones, "
-        + "cluster.racks-per-zone, cluster.addresses, cluster.workers"
+        + "cluster.racks-per-zone, cluster.addresses"
 
     @Test(arguments: [
         (

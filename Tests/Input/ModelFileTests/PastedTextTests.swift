@@ -173,7 +173,8 @@ struct PastedTextTests {
         let map = "kind: ConfigMap\nmetadata: {name: conf}\n"
         let escaped = text.replacingOccurrences(of: "\n", with: "\\n")
         for data in [
-            "data: {redis.conf: \"\(escaped)\"}", "binaryData: {redis.conf: \(Data(text.utf8).base64EncodedString())}",
+            "data: {redis.conf: \"\(escaped)\"}",
+            "binaryData: {redis.conf: \((Data(text.utf8) + Data([0x23, 0xE9, 0x0A])).base64EncodedString())}",
         ] {
             let model = try SmallManifests.model(
                 container: "command: [redis-server, /conf/redis.conf], volumeMounts: [{name: c, mountPath: /conf}]",

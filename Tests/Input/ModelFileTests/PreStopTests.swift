@@ -137,7 +137,7 @@ struct PreStopTests {
         #expect(hook == Self.handover && problem == nil)
     }
 
-    /// The hook that `advise` proposes.
+    /// The hook that the plan proposes.
     @Test func hooksThatWait() throws {
         let script = """
             master() { redis-cli ROLE | head -n 1 | grep -q master; }

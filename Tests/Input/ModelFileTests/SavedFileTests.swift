@@ -13,7 +13,7 @@ import Testing
 /// Files as editors, terminals and chats save them. Text that looks the same to a person is read the same, or refused
 /// with the cause.
 struct SavedFileTests {
-    /// Six pods, with a comment in letters from legacy code pages.
+    /// Six pods, with a comment in letters that are not ASCII.
     static let manifests = """
         # Größe: sechs Server
         apiVersion: v1
@@ -96,11 +96,8 @@ struct SavedFileTests {
         try check(Data([0xEF, 0xBB, 0xBF]) + Data(text.utf8), "a mark before UTF-8")
         try check(Self.wide(text, .utf16LittleEndian, mark: [0xFF, 0xFE]), "UTF-16 as PowerShell writes it")
         try check(Self.wide(text, .utf16BigEndian, mark: [0xFE, 0xFF]))
-        try check(Self.wide(text, .utf16LittleEndian), "without a mark")
-        try check(Self.wide(text, .utf16BigEndian))
         try check(Self.wide(text, .utf32LittleEndian, mark: [0xFF, 0xFE, 0, 0]))
-        try check(Self.wide(text, .isoLatin1), "letters of an older code page in comments")
-        try check(Self.wide(text.replacingOccurrences(of: "\n", with: "\r"), .isoLatin1))
+        try check(Self.wide(text, .utf32BigEndian, mark: [0, 0, 0xFE, 0xFF]))
     }
 
     @Test func lineEnds() throws {
@@ -110,16 +107,25 @@ struct SavedFileTests {
         try check(Self.manifests + "\u{1A}")
     }
 
-    /// A byte's encoding matters if the byte is part of a value.
-    @Test func lettersThatCannotBeTold() throws {
+    @Test(arguments: ["\n", "\r\n", "\r"])
+    func anOlderCodePageIsNamed(lineEnd: String) throws {
         let model = try ScratchModel()
-        let text = Self.manifests.replacingOccurrences(of: "name: w1", with: "name: wörker # größer")
+        let text: String = ("---\n" + Self.manifests).replacingOccurrences(of: "\n", with: lineEnd)
         try model.write(Self.wide(text, .isoLatin1), to: "kubernetes/all.yaml")
         #expect(
             try model.errors() == [
-                "kubernetes/all.yaml:5:10: bytes that are not UTF-8 (the first is 246): the file is saved in an older "
-                    + "code page, and the characters can't be identified; save the file as UTF-8, or use these "
-                    + "characters only in comments"
+                "kubernetes/all.yaml:2:5: bytes that are not UTF-8 (the first is 246): the file is saved in an older "
+                    + "code page, such as Windows-1252; save the file as UTF-8"
+            ])
+    }
+
+    @Test func aMissingByteOrderMarkIsNamed() throws {
+        let model = try ScratchModel()
+        try model.write(Self.wide(Self.manifests, .utf16LittleEndian), to: "kubernetes/all.yaml")
+        #expect(
+            try model.errors() == [
+                "kubernetes/all.yaml:1:2: a control character (byte 0): the file is UTF-16 without a byte-order mark, "
+                    + "or is not text; save the file as UTF-8"
             ])
     }
 

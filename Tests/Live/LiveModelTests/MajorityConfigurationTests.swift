@@ -5,7 +5,6 @@ import RedisText
 import SystemModel
 import Testing
 
-@testable import LiveCapacity
 @testable import LiveModel
 
 @Suite("redis.conf from live servers")

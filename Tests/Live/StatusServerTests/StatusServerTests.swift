@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@testable import StatusServer
+@testable import Watch
 
 @Suite("The status server")
 struct StatusServerTests {

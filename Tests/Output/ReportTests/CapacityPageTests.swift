@@ -1,25 +1,23 @@
 import Foundation
 import Testing
 
-@testable import Reports
-@testable import Results
+@testable import ClusterAnswers
+@testable import CapacityAnswers
+@testable import Documents
 
 @Suite("The top of a capacity page")
 struct CapacityPageTests {
     /// A sizing for 12 months from 15 January 2031, whose only limit is reached after 6 months.
     private func sizing(_ outcome: CapacitySummary.Outcome = .doesNotFit) throws -> CapacityResult {
-        var result = try Samples.pinned("capacity", as: CapacityResult.self)
-        result.summary = CapacitySummary(outcome: outcome, start: "2031-01-15", caveats: [], latency: [])
-        result.limits = [result.limits[0]]
-        result.limits[0].kind = .hard
-        result.limits[0].months = 6
-        result.order = nil
-        result.cures = nil
-        return result
+        let result = try Samples.pinned("capacity", as: CapacityResult.self)
+        let limit: CapacityLimit = try result.limits[0].setting("kind", to: "hard").setting("months", to: 6)
+        let summary = CapacitySummary(outcome: outcome, start: "2031-01-15", caveats: [], latency: [])
+        return try result.setting("summary", to: summary).setting("limits", to: [limit])
+            .setting("order", to: String?.none).setting("cures", to: [String]())
     }
 
     private func dashboard(_ result: CapacityResult) throws -> Dashboard {
-        try #require(result.report(in: .file).dashboards.first)
+        try #require(result.document.report.dashboards.first)
     }
 
     private func card(_ title: String, of result: CapacityResult) throws -> String {
@@ -41,28 +39,20 @@ struct CapacityPageTests {
             ("FITS. First", Tone.ok), ("AT RISK: a", .warn), ("DOES NOT FIT: a", .down), ("NOT KNOWN: a", .unknown),
         ])
     func earlierResult(verdict: String, tone: Tone) throws {
-        var result = try sizing()
-        result.summary = nil
-        result.verdict = verdict
+        let result = try sizing().setting("summary", to: String?.none).setting("verdict", to: verdict)
         #expect(try dashboard(result).tone == tone && dashboard(result).verdict == verdict)
     }
 
     @Test("The banner has the date and the order, and no event ID")
     func order() throws {
-        var result = try sizing()
-        var option = CapacityCure(
+        let option = CapacityCure(
             id: .moreShards, shards: 4, serverMemory: 1e9, addedMemory: 2e9, order: "4 shards <b>", seconds: 600,
-            risk: "slots move", months: 20, date: nil)
-        option.monthlyCost = 900
-        option.addedMonthlyCost = 250
-        result.cures = [option]
-        result.order = CapacityOrder(
-            outcome: .needed, summary: "By June, go to 4 shards.", details: [], headroom: 0.2, leadTime: 0)
-        result.order?.months = 5
-        result.order?.monthlyCostToday = 650
-        result.order?.currency = "EUR"
-        result.failingEvents = ["restart-all"]
-        result.verdict = "DOES NOT FIT from July 2031."
+            risk: "slots move", months: 20, date: nil, monthlyCost: 900, addedMonthlyCost: 250)
+        let order = CapacityOrder(
+            outcome: .needed, summary: "By June, go to 4 shards.", details: [], months: 5, date: nil, headroom: 0.2,
+            leadTime: 0, monthlyCostToday: 650, currency: "EUR", smaller: nil)
+        let result = try sizing().setting("cures", to: [option]).setting("order", to: order)
+            .setting("failingEvents", to: ["restart-all"]).setting("verdict", to: "DOES NOT FIT from July 2031.")
         let top = try dashboard(result)
         let banner = HTMLArticle.top(of: top)
         #expect(top.verdict == result.verdict)
@@ -74,12 +64,9 @@ struct CapacityPageTests {
 
     @Test("A workload that is not known is not shown as zero")
     func unknownWorkload() throws {
-        var result = try sizing(.unknown)
-        result.fits = nil
-        result.demand.keys = 0
-        result.demand.readsPerSecond = 0
-        result.demand.writesPerSecond = 0
-        let page = try HTMLPage([result.report(in: .file)], gnuplot: nil).text()
+        let result = try sizing(.unknown).setting("fits", to: Bool?.none).setting("demand.keys", to: 0)
+            .setting("demand.readsPerSecond", to: 0).setting("demand.writesPerSecond", to: 0)
+        let page = try HTMLPage(ReportSet([result.document.report]), gnuplot: nil).text()
         #expect(page.contains("an unknown number of keys, no known requests"))
         #expect(try !dashboard(result).tiles.map(\.value).contains("0"))
     }
@@ -91,14 +78,13 @@ struct CapacityPageTests {
         for part in ["<polyline", "first limit: Jul 2031", "plan: Jan 2032", ">Jul 2031<"] {
             #expect(dated.contains(part), "\(part)")
         }
-        result.summary?.start = nil
+        result = try result.setting("summary.start", to: String?.none)
         #expect(try card("Growth against the limits", of: result).contains("first limit: 6 months"))
     }
 
     @Test("Whole months from the end of a month don't spill into the next one")
     func endOfMonth() throws {
-        var result = try sizing()
-        result.summary?.start = "2030-12-31"
+        let result = try sizing().setting("summary.start", to: "2030-12-31")
         #expect(PlanCalendar(result).date(11) == "November 2031")
         #expect(PlanCalendar(result).when(1.5) == "in February 2031")
         #expect(PlanCalendar(result).when(0.25) == "within 8 days")
@@ -108,13 +94,13 @@ struct CapacityPageTests {
     func latency() throws {
         var result = try sizing()
         #expect(try card("Latency against traffic", of: result).isEmpty)
-        result.demand.readsPerSecond = 9000
-        result.demand.writesPerSecond = 1000
-        result.demand.peak = 3
-        result.demand.expectations.latency = 0.02
-        result.limits[0].name = "expectation.latency"
-        result.limits[0].factor = 2
-        result.summary?.latency = [100, 60_000].map { .init(requestsPerSecond: $0, seconds: $0 / 3e6) }
+        let limit = try result.limits[0].setting("name", to: "expectation.latency").setting("factor", to: 2)
+        let points: [CapacitySummary.LatencyPoint] = [100, 60_000].map {
+            .init(requestsPerSecond: $0, seconds: $0 / 3e6)
+        }
+        result = try result.setting("demand.readsPerSecond", to: 9000).setting("demand.writesPerSecond", to: 1000)
+            .setting("demand.peak", to: 3).setting("demand.expectations.latency", to: 0.02)
+            .setting("limits", to: [limit]).setting("summary.latency", to: points)
         let chart = try card("Latency against traffic", of: result)
         for part in ["normal: 10k", "peak: 30k", "goal 20", "up to about 60k requests"] {
             #expect(chart.contains(part), "\(part)")
@@ -124,33 +110,33 @@ struct CapacityPageTests {
     @Test("A shard's share counts the reads of its replicas, and its writes once")
     func shares() throws {
         var result = try sizing()
-        for index in result.servers.indices {
-            let server = result.servers[index]
-            result.servers[index].writesPerSecond = 10
-            result.servers[index].readsPerSecond = server.shard == 0 && server.role == .replica ? 70 : 0
+        let servers: [ServerUsage] = try result.servers.map { server in
+            let reads: Int = server.shard == 0 && server.role == .replica ? 70 : 0
+            return try server.setting("writesPerSecond", to: 10).setting("readsPerSecond", to: reads)
         }
+        result = try result.setting("servers", to: servers)
         let shares = try card("Each shard's share", of: result).matches(of: /<b>(\d+) %/).map(\.1)
         #expect(shares.suffix(3) == ["80", "10", "10"])
     }
 
     @Test("A hit rate that is not known has its bounds")
     func hitRates() throws {
-        var result = try sizing(.fits)
-        result.cache = CacheSummary(
-            policy: "allkeys-lfu", keysWhenFull: 1e6, peakWhenFull: 1e9, fitsWhenFull: true, sentences: [])
         let sizes: [HitRateSummary.Size] = [
             .init(factor: 1, maxmemory: 1e9, hitRate: 0.8, low: 0.8, high: 0.8, missesPerSecond: 200),
             .init(factor: 2, maxmemory: 2e9, hitRate: nil, low: 0.8, high: 0.95, missesPerSecond: nil),
         ]
-        result.cache?.hitRate = HitRateSummary(
-            measured: 0.8, lookupsPerSecond: 1000, ceiling: 0.95, sizes: sizes, sentences: [])
+        let cache = CacheSummary(
+            policy: "allkeys-lfu", keysWhenFull: 1e6, months: nil, date: nil, lifetimeSeconds: nil, peakWhenFull: 1e9,
+            fitsWhenFull: true, sentences: [],
+            hitRate: HitRateSummary(measured: 0.8, lookupsPerSecond: 1000, ceiling: 0.95, sizes: sizes, sentences: []))
+        let result = try sizing(.fits).setting("cache", to: cache)
         let chart = try card("The cache's hit rate", of: result)
         for part in ["80 %", "200 misses a second", "80 to 95 %"] { #expect(chart.contains(part), "\(part)") }
     }
 
     @Test("The details are folded by topic, and don't repeat the growth chart")
     func details() throws {
-        let page = try HTMLPage([sizing().report(in: .file)], gnuplot: nil).text()
+        let page = try HTMLPage(ReportSet([sizing().document.report]), gnuplot: nil).text()
         let folds = page.matches(of: /<summary><h2>([^<]*)/).map(\.1)
         #expect(folds.count <= 8 && Set(folds).count == folds.count && !page.contains("It grows from"))
     }

@@ -1,6 +1,7 @@
 import Testing
 
-@testable import Reports
+@testable import Commands
+@testable import Documents
 
 @Suite("Client recovery times")
 struct ClientsPageTests {
@@ -16,7 +17,7 @@ struct ClientsPageTests {
 
     private func page(_ clients: String) throws -> Report {
         let file = try result(clients)
-        return try #require(ReportBuilder.reports(of: [file]).first)
+        return try #require(ReportSet(of: [file]).reports.first)
     }
 
     private func client(_ name: String, _ access: String, _ p50: String, _ p90: String) -> String {
@@ -51,7 +52,7 @@ struct ClientsPageTests {
     @Test("A client whose library was not measured is marked")
     func untried() throws {
         let report = try page(client("quick", "addresses", "8500", "9500"))
-        let text = MarkdownPage([report]).text
+        let text = MarkdownPage(ReportSet([report])).text
         #expect(text.contains("| quick \\* |") || text.contains("| quick * |"), "\(text)")
         #expect(text.contains("and not measured"))
     }
@@ -62,8 +63,7 @@ struct ClientsPageTests {
             client("quick", "addresses", "8500", "9500"), client("quick", "service", "8600", "9500"),
             client("slow", "addresses", "9100", "9500"), client("slow", "service", "9200", "9500"),
         ]
-        let report = try result(clients.joined(separator: ", ")).result.report(in: .narrow)
-        let text = TerminalPage(report).markdown
+        let text = try #require(result(clients.joined(separator: ", ")).result).document.text(isWide: false).markdown
         #expect(text.contains("9.20") && !text.contains("8.60"), "\(text)")
     }
 

@@ -2,17 +2,22 @@ import Foundation
 import Testing
 import Wording
 
-@testable import Reports
-@testable import Results
+@testable import ReplayAnswers
+@testable import WhatIfAnswers
+@testable import ClusterAnswers
+@testable import CapacityAnswers
+@testable import Commands
+@testable import Documents
 
 @Suite("The first screen of a page")
 struct DashboardTests {
     private func html(_ results: any Reportable...) throws -> String {
-        try HTMLPage(results.map { $0.report(in: .file) }, gnuplot: nil).text()
+        let reports = ReportSet(results.map(\.document.report)).comparing(results.map { $0 as? ReplayResult })
+        return try HTMLPage(reports, gnuplot: nil).text()
     }
 
     private func dashboard(_ result: some Reportable) throws -> Dashboard {
-        try #require(result.report(in: .file).dashboards.first)
+        try #require(result.document.report.dashboards.first)
     }
 
     /// The part of a page above its first folded section.
@@ -25,39 +30,37 @@ struct DashboardTests {
                 + #""unit": "ms"}], "#
         }
         let text = try Samples.forecastText().replacing("\"related\"", with: "\(expectations ?? "")\"related\"")
-        var result = try Samples.result(text, as: RunResult.self)
-        result.probabilities.recovered.value = 1
-        return result
+        return try Samples.result(text, as: RunResult.self).setting("probabilities.recovered.value", to: 1)
     }
 
     @Test("Every kind of result has a short verdict of its own")
     func verdicts() throws {
         let files = try Samples.allPinned()
         #expect(files.count > 20)
-        for file in files { #expect((10...150).contains(try dashboard(file.result).verdict.count), "\(file.name)") }
+        for file in files { #expect((10...150).contains(try #require(file.report.dashboards.first).verdict.count), "\(file.name)") }
     }
 
     @Test("A Markdown file has the verdict of the HTML page")
     func oneVerdict() throws {
         for file in try Samples.allPinned() {
-            let verdict: String = try MarkdownText.escaped(dashboard(file.result).verdict)
-            #expect(MarkdownPage([file.result.report(in: .file)]).text.contains("**\(verdict)"), "\(file.name)")
+            let verdict: String = try MarkdownText.escaped(#require(file.report.dashboards.first).verdict)
+            #expect(MarkdownPage(ReportSet([file.report])).text.contains("**\(verdict)"), "\(file.name)")
         }
     }
 
     @Test("A Markdown file names the verdicts of all clusters before the details of the first")
     func severalClusters() throws {
         var result = try Samples.pinned("overview", as: OverviewResult.self)
-        result.clusters += result.clusters
-        result.clusters[1].name = "second"
-        let page: String = MarkdownPage([result.report(in: .file)]).text
+        let second: ClusterOverview = try result.clusters[0].setting("name", to: "second")
+        result = try result.setting("clusters", to: result.clusters + [second])
+        let page: String = MarkdownPage(ReportSet([result.document.report])).text
         #expect(page.components(separatedBy: "Events")[0].contains("second: if any worker dies"))
     }
 
-    @Test("A file opens with the words of the terminal", arguments: ["capacity", "advise", "maintenance", "restart"])
-    func sameOpening(name: String) throws {
-        let result = try #require(Samples.allPinned().first { $0.name == "\(name).json" }).result
-        let screen: String = TerminalPage(result.report(in: .narrow)).lines(width: 80).joined(separator: " ")
+    @Test("A file opens with the words of the terminal")
+    func sameOpening() throws {
+        let result = try Samples.pinned("capacity", as: CapacityResult.self)
+        let screen: String = result.document.text(isWide: false).lines(width: 80).map(\.text).joined(separator: " ")
         #expect(screen.contains(try dashboard(result).verdict))
     }
 
@@ -68,7 +71,7 @@ struct DashboardTests {
         var result = try forecast(verdict: verdict)
         #expect(try dashboard(result).tone == tone)
         #expect(try (dashboard(result).lead ?? "").contains("the limit of 9 s") == (verdict != nil))
-        result.probabilities.recovered.value = 0.99
+        result = try result.setting("probabilities.recovered.value", to: 0.99)
         #expect(try dashboard(result).tone >= .warn)
     }
 
@@ -81,11 +84,18 @@ struct DashboardTests {
         #expect(abs(histogram.fractions.reduce(0, +) - 0.95) < 1e-9)
     }
 
+    /// The sample result of `replay`, with parts of its JSON replaced.
+    private func sampleReplay(_ changes: [String: String] = [:]) throws -> ReplayResult {
+        try Samples.result(
+            changes.reduce(Samples.replay) { $0.replacing($1.key, with: $1.value) }, as: ReplayResult.self)
+    }
+
     @Test("A comparison is green only if it agrees and is complete, and a page of several has the worst colour")
     func replay() throws {
-        let agreeing = try Samples.result(Samples.replay, as: ReplayResult.self)
-        var (stopped, sparse, wrong) = (agreeing, agreeing, agreeing)
-        (stopped.complete, sparse.verdict, wrong.verdict) = (false, .tooLittleData, .disagrees)
+        let agreeing: ReplayResult = try sampleReplay()
+        let stopped: ReplayResult = try sampleReplay([#""complete": true"#: #""complete": false"#])
+        let sparse: ReplayResult = try sampleReplay(["agrees": "too little data"])
+        let wrong: ReplayResult = try sampleReplay(["agrees": "disagrees"])
         #expect(
             try [agreeing, stopped, sparse, wrong].map { try dashboard($0).tone } == [.ok, .unknown, .unknown, .down])
         let page = try html(agreeing, wrong)
@@ -95,28 +105,45 @@ struct DashboardTests {
     @Test("A year is undecided if high failure rates would miss the SLO, and has no status without one")
     func availability() throws {
         var result = try Samples.pinned("availability", as: AvailabilityResult.self)
-        result.gate = nil
+        result = try result.setting("gate", to: String?.none)
         for (verdict, tone) in [
-            (OverviewResult.Condition.Outcome.passed, Tone.ok), (.undecided, .unknown), (.failed, .down),
+            (GateCondition.Outcome.passed, Tone.ok), (.undecided, .unknown), (.failed, .down),
         ] {
-            result.slo?.verdict = verdict
+            result = try result.setting("slo.verdict", to: verdict)
             #expect(try dashboard(result).tone == tone)
         }
         // Older results have no verdict.
-        result.slo?.verdict = nil
+        result = try result.setting("slo.verdict", to: String?.none)
         for (budget, tone) in [(1, Tone.down), (result.downtimeMinutes.value + 1, .unknown)] {
-            result.slo?.budgetMinutes = budget
+            result = try result.setting("slo.budgetMinutes", to: budget)
             #expect(try dashboard(result).tone == tone)
         }
-        result.slo = nil
+        result = try result.setting("slo", to: String?.none)
         #expect(try dashboard(result).tone == .neutral)
     }
 
     @Test("A page's only table is not folded, however long it is")
     func onlyTable() throws {
-        var result = try Samples.pinned("losses", as: LossesResult.self)
-        result.rows = Array(repeating: result.rows[0], count: 24)
-        #expect(unfolded(try html(result)).ranges(of: "<th scope=\"row\"").count == 24)
+        var report = Report(title: "t", question: nil, answer: ["a"])
+        report.sections = [Report.Section("s", [.table(["name", "value"], (1...24).map { ["row \($0)", "1"] })])]
+        let page: String = try HTMLPage(ReportSet([report]), gnuplot: nil).text()
+        #expect(unfolded(page).ranges(of: "<th scope=\"row\"").count == 24)
+    }
+
+    @Test("Every file of an interrupted command says so")
+    func interrupted() throws {
+        func pages(_ result: some Reportable) throws -> [String] {
+            [try html(result), MarkdownPage(ReportSet([result.document.report])).text]
+        }
+        let overview = try Samples.pinned("overview", as: OverviewResult.self)
+        let clients = try Samples.pinned("clients", as: ClientsResult.self)
+        let run = try Samples.pinned("run-pod", as: RunResult.self)
+        #expect(try (pages(overview) + pages(clients) + pages(run)).allSatisfy { !$0.contains("was interrupted") })
+        let stopped: [[String]] = try [
+            pages(overview.setting("complete", to: false)), pages(clients.setting("complete", to: false)),
+            pages(run.setting("interrupted", to: true)),
+        ]
+        #expect(stopped.joined().allSatisfy { $0.contains("The command was interrupted") })
     }
 
     @Test("No shard is green, orange or red")
@@ -124,20 +151,20 @@ struct DashboardTests {
 
     @Test("A page opens with the product, the cluster and the date that it is given")
     func masthead() throws {
-        let page = try HTMLPage([forecast(verdict: nil).report(in: .file)], gnuplot: nil, date: "2027-01-02").text()
+        let page = try HTMLPage(ReportSet([forecast(verdict: nil).document.report]), gnuplot: nil, date: "2027-01-02").text()
         let top = try #require(page.firstMatch(of: /(?s)<main>(.*?)<article/)).1
         #expect(top.contains("Rehearse") && top.contains("small: kill") && top.contains("2027-01-02"))
     }
 
     @Test("A model that differs from the cluster is never green, and its differences come first")
     func drift() throws {
-        var result = try Samples.result(Samples.replay, as: ReplayResult.self)
         let recorded = try Samples.pinned("replay", as: ReplayResult.self)
         #expect(try dashboard(recorded).verdict.hasPrefix("Downtime: measured 8."))
-        result.modelCheck = ModelCheck(
-            differences: [.init(setting: "save", model: "<none>", cluster: "60 1")], unknown: ["hz"],
-            suggested: ["save=60 1"], overridden: [], forecast: nil)
-        let page = try dashboard(result)
+        let check: String = """
+            "modelCheck": {"differences": [{"setting": "save", "model": "<none>", "cluster": "60 1"}],
+                "unknown": ["hz"], "suggested": ["save=60 1"], "overridden": []}
+            """
+        let page = try dashboard(sampleReplay([#""unreadable": 0"#: #""unreadable": 0, "# + check]))
         #expect(page.tone == .warn && page.verdict == "The model differs from the cluster in 1 setting")
         let card = try page.cards[0].markup
         #expect(card.contains("&lt;none&gt;") && card.contains("UNKNOWN") && card.contains("has no failover"))
@@ -145,10 +172,11 @@ struct DashboardTests {
 
     @Test("Several comparisons share one chart, whose rows name the fault and the server")
     func recordingSets() throws {
-        let redis = try Samples.result(Samples.replay, as: ReplayResult.self)
-        var valkey = redis
-        (valkey.recordings[0].engine, valkey.recordings[0].path) = ("valkey:9.1", "lab/<cut>/1.jsonl")
-        valkey.recordings += valkey.recordings
+        let redis: ReplayResult = try sampleReplay()
+        let recording = String(try #require(Samples.replay.firstMatch(of: /(?s)\{"path": "kill.*?null\}/)).0)
+        let cut: String = recording.replacing("redis:7.0", with: "valkey:9.1")
+            .replacing("kill.jsonl", with: "lab/<cut>/1.jsonl")
+        let valkey: ReplayResult = try sampleReplay([recording: "\(cut), \(cut)"])
         let top = try html(redis, valkey).components(separatedBy: "<details")[0]
         for part in ["all 2 sets", "kill process 0, redis:7.0", "&lt;cut&gt;, valkey:9.1", "6.90 s / 6.85 s"] {
             #expect(top.contains(part), "\(part)")
@@ -168,7 +196,7 @@ struct DashboardTests {
             for name in ["node1", "redis-app", "six-processes", "kill-master", "two-hosts", "lettuce"] {
                 text = text.replacingOccurrences(of: name, with: "<img>\(name)")
             }
-            #expect(try !html(Samples.result(text).result).contains("<img>"), "\(file.name)")
+            #expect(try !HTMLPage(ReportSet(of: [Samples.result(text)]), gnuplot: nil).text().contains("<img>"), "\(file.name)")
         }
     }
 }

@@ -1,19 +1,20 @@
+@testable import WhatIfAnswers
 import Foundation
-import Results
 import Testing
 
-@testable import Reports
+@testable import Commands
+@testable import Documents
 
 @Suite("Reports in Markdown")
 struct MarkdownPageTests {
-    private func page(_ results: ResultFile...) -> String { MarkdownPage(ReportBuilder.reports(of: results)).text }
+    private func page(_ results: ResultFile...) -> String { MarkdownPage(ReportSet(of: results)).text }
 
     @Test("A what-if has the figures that change, which HTML shows on its dashboard")
     func whatIf() throws {
-        let report: Report = try Samples.pinned("what-if", as: DiffResult.self).report(in: .file)
-        #expect(MarkdownPage([report]).text.contains("\n| better | "))
-        #expect(try !HTMLPage([report], gnuplot: nil).text().contains("Main figures"))
-        #expect(try HTMLPage([report], gnuplot: nil).text().contains("<section class=\"answer\">"))
+        let report: Report = try Samples.pinned("what-if", as: DiffResult.self).document.report
+        #expect(MarkdownPage(ReportSet([report])).text.contains("\n| better | "))
+        #expect(try !HTMLPage(ReportSet([report]), gnuplot: nil).text().contains("Main figures"))
+        #expect(try HTMLPage(ReportSet([report]), gnuplot: nil).text().contains("<section class=\"answer\">"))
     }
 
     @Test("Long tables and scripts are folded in a file, but not by -o markdown", arguments: [3, 40])
@@ -21,10 +22,10 @@ struct MarkdownPageTests {
         let lines: [String] = (1...length).map { "line \($0)" }
         var report: Report = Report(title: "t", question: nil, answer: ["a"])
         report.sections = [Report.Section("s", [.code(lines), .table(["h"], lines.map { [$0] })])]
-        let text: String = MarkdownPage([report]).text
+        let text: String = MarkdownPage(ReportSet([report])).text
         #expect(text.ranges(of: "</summary>\n\n").count == (length == 40 ? 2 : 0))
         #expect(text.ranges(of: "line \(length)").count == 2)
-        #expect(!TerminalPage(report).markdown.contains("<details>"))
+        #expect(!TerminalPage(report.sections).markdown.contains("<details>"))
     }
 
     @Test("Two charts of the same numbers have one table")

@@ -1,9 +1,9 @@
 import Foundation
 import JSON
-import Results
 import Testing
 
-@testable import Reports
+@testable import Commands
+@testable import Documents
 
 @Suite("Encoding and decoding of results")
 struct ResultCodingTests {
@@ -47,7 +47,7 @@ struct ResultCodingTests {
     func numbers() {
         let values = [(2.0 / 3).rounded(decimals: 3), 1e-9, 7000, (-0.0001).rounded(decimals: 3)]
         #expect(text(JSONValue(encoding: values)) == "[0.667 0.000000001 7000 0]")
-        let numerals = [Numeral(scientific: 3.2e-7), Numeral(scientific: .nan), Numeral(.infinity, decimals: 6)]
+        let numerals = [Numeral(digits: "3.2e-7"), Numeral(digits: "nan"), Numeral(.infinity, decimals: 6)]
         #expect(text(JSONValue(encoding: numerals)) == "[3.2e-7 null null]")
     }
 
@@ -76,9 +76,7 @@ struct ResultCodingTests {
     @Test(
         "Results of earlier releases still open",
         arguments: [
-            ("run-6bb59b6", "Write downtime is "), ("restart-6bb59b6", "The master comes back same address"),
-            ("maintenance-6bb59b6", "Write downtime"), ("tradeoff-6bb59b6", "false failovers per month"),
-            ("advise-6bb59b6", "it helps"), ("place-6bb59b6", "master beside own replica"),
+            ("run-6bb59b6", "Write downtime is "), ("place-6bb59b6", "master beside own replica"),
             ("capacity-6bb59b6", "First to fill"), ("run-1b18934c", "Observed in a real incident"),
             ("overview-1b18934c", "if host a dies, all writes stop"), ("diff-1b18934c", "1 event gets WORSE"),
             ("logs-1d20ec7d", "master cache-0 was shut down"),
@@ -86,8 +84,8 @@ struct ResultCodingTests {
     func oldFile(name: String, words: String) throws {
         let file = try Samples.shippedResult(
             Samples.package.appending(path: "Tests/Output/ReportTests/OldResults/\(name).json"))
-        #expect(!(file.result is UnknownResult))
-        #expect(MarkdownPage(ReportBuilder.reports(of: [file])).text.contains(words))
+        #expect(file.result != nil)
+        #expect(MarkdownPage(ReportSet(of: [file])).text.contains(words))
     }
 
     @Test(
@@ -101,7 +99,7 @@ struct ResultCodingTests {
             """,
         ])
     func firstRelease(text: String) throws {
-        let result = try Samples.result(text).result
-        #expect(result.report(in: .file).title.hasPrefix("m"))
+        let file: ResultFile = try Samples.result(text)
+        #expect(file.result != nil && file.report.title.hasPrefix("m"))
     }
 }

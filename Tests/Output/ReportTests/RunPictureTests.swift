@@ -1,8 +1,9 @@
 import JSON
 import Testing
 
-@testable import Reports
-@testable import Results
+@testable import WhatIfAnswers
+@testable import Commands
+@testable import Documents
 
 /// Two shards on two workers. The fault hits the master of the first.
 @Suite("Pictures of a forecast")
@@ -36,17 +37,20 @@ struct RunPictureTests {
     private func pictures(
         _ changes: [String], changed: [String]? = nil, outage: Double? = 7000, remains: RunResult.Remains? = nil
     ) throws -> [ScenePicture] {
-        var result = try Samples.result(Samples.forecastText(), as: RunResult.self)
-        result.outage.anySlot.p50 = outage
-        result.picture = try decoded(Self.picture(changes))
-        result.remains = remains
-        result.advice.bestChange = try changed.map { changes in
+        let change: AdvisedChange? = try changed.map { changes in
             AdvisedChange(
                 title: "A hook", measure: "m", unit: .ms, before: EstimateValue(value: 7000, interval: nil),
                 after: EstimateValue(value: 100, interval: nil), apply: ["x"], outage: Nullable(100),
                 picture: try decoded(Self.picture(changes)))
         }
+        let result: RunResult = try forecast(showing: changes).setting("outage.anySlot.p50", to: outage)
+            .setting("remains", to: remains).setting("bestChange", to: change)
         return RunPictures(result: result).all
+    }
+
+    private func forecast(showing changes: [String]) throws -> RunResult {
+        let picture: Scene = try decoded(Self.picture(changes))
+        return try Samples.result(Samples.forecastText(), as: RunResult.self).setting("picture", to: picture)
     }
 
     @Test("Without downtime, the picture shows a moment at which a server is down")
@@ -86,12 +90,11 @@ struct RunPictureTests {
 
     @Test("Without the downtime of the pictured run, the measure has its own unit")
     func unitOfMeasure() throws {
-        var result = try Samples.result(Samples.forecastText(), as: RunResult.self)
-        result.picture = try decoded(Self.picture([Self.death]))
-        result.advice.bestChange = AdvisedChange(
+        let result: RunResult = try forecast(showing: [Self.death])
+        let change = AdvisedChange(
             title: "A hook", measure: "m", unit: .ms, before: EstimateValue(value: 7000, interval: nil),
             after: EstimateValue(value: 100, interval: nil), apply: ["x"], picture: result.picture)
-        let text = RunPictures(result: result).all.last?.text
+        let text = try RunPictures(result: result.setting("bestChange", to: change)).all.last?.text
         #expect(text == "A hook. M: 100 ms instead of 7.00 s. The steps are above.")
     }
 
@@ -105,9 +108,8 @@ struct RunPictureTests {
 
     @Test("Each server and each shard's clients have a lane, in which a dead server is down")
     func lanes() throws {
-        var result = try Samples.result(Samples.forecastText(), as: RunResult.self)
-        result.picture = try decoded(
-            Self.picture([Self.death, Self.slots(0, "0-8191", nil), Self.slots(7000, "0-8191", "b0")]))
+        let result: RunResult = try forecast(
+            showing: [Self.death, Self.slots(0, "0-8191", nil), Self.slots(7000, "0-8191", "b0")])
         let rows = try #require(RunLanes(result)).card.markup.split(separator: "<li class").dropFirst()
         let labels = rows.map { $0.firstMatch(of: /<span>([^<]*)/)?.1 }
         #expect(labels.first == "not yet detected")
@@ -129,10 +131,9 @@ struct RunPictureTests {
 
     @Test("Suggested commands use FILE in place of piped input")
     func piped() throws {
-        var result = try Samples.result(Samples.forecastText(), as: RunResult.self)
-        result.provenance.command = "rehearse run - --seed 1"
-        result.seed = 1
-        let closing = result.report(in: .file).closing
+        let result: RunResult = try Samples.result(Samples.forecastText(), as: RunResult.self)
+            .setting("command", to: "rehearse run - --seed 1").setting("seed", to: 1)
+        let closing = result.document.report.closing
         #expect(
             closing == [
                 .line(

@@ -1,9 +1,10 @@
+@testable import ClusterAnswers
 import Foundation
-import Results
 import TestSupport
 import Testing
 
-@testable import Reports
+@testable import Commands
+@testable import Documents
 
 /// Results for tests: those of the shipped reports, and one with every kind of hostile input.
 enum Samples {
@@ -18,13 +19,8 @@ enum Samples {
 
     /// The shipped results, and results with the other kinds of chart.
     static let withCharts: [URL] = {
-        let pinned: [URL] = ["advise", "availability", "maintenance", "place", "restart"].map { name in
-            answers.appending(path: "\(name).json")
-        }
-        let saved: [URL] = ["sweep", "tradeoff"].map { name in
-            package.appending(path: "Tests/Output/ReportTests/OldResults/\(name)-5f4686f5.json")
-        }
-        return shipped + pinned + saved
+        let pinned: [URL] = ["availability", "place"].map { answers.appending(path: "\($0).json") }
+        return shipped + pinned + [package.appending(path: "Tests/Output/ReportTests/OldResults/sweep-5f4686f5.json")]
     }()
 
     static func result(_ text: String, name: String = "result.json") throws -> ResultFile {
@@ -38,7 +34,7 @@ enum Samples {
     /// The reports of a damaged result; empty if it is refused with the name of a field.
     static func reports(ofDamaged text: String) -> [Report] {
         do throws(ResultFile.Fault) {
-            return ReportBuilder.reports(of: [try ResultFile(name: "damaged.json", bytes: Array(text.utf8))])
+            return ReportSet(of: [try ResultFile(name: "damaged.json", bytes: Array(text.utf8))]).reports
         } catch {
             #expect(error.why.hasPrefix("the field "), "\(error)")
             return []

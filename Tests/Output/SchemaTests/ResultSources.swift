@@ -2,7 +2,6 @@ import Foundation
 import TestSupport
 
 extension Checkout {
-    static let resultSources = root.appending(path: "Sources/Output/Results")
     static let schemas = root.appending(path: "docs/schemas")
 
     static func files(in folder: URL, ending suffix: String) throws -> [URL] {
@@ -19,15 +18,15 @@ struct ResultSources {
     private(set) var formats: Set<String> = []
 
     init() throws {
-        for folder in ["Formats", "Shared"] {
-            for file in try Checkout.files(in: Checkout.resultSources.appending(path: folder), ending: ".swift") {
-                read(try String(contentsOf: file, encoding: .utf8))
-            }
+        let files: [URL] = try Checkout.files(in: Checkout.root.appending(path: "Sources"), ending: ".swift")
+        for file in files where file.path.contains(/\/Sources\/(Answering\/\w+\/Results|Output\/Documents\/Values)\//) {
+            read(try String(contentsOf: file, encoding: .utf8))
         }
     }
 
     private mutating func read(_ source: String) {
-        let declaration = /(?:@\w+ )?(?:package |private )?(struct|enum|extension|var|let|case) `?([\w.]+)/
+        let declaration =
+            /(?:@\w+ )?(?:package |private |private\(set\) )*(struct|enum|extension|var|let|case) `?([\w.]+)/
         let format = /package static let \w+ = "(rehearse\.[\w-]+\/v\d+)"/
         var scope: [Substring] = []
         var comment: [Substring] = []

@@ -1,5 +1,9 @@
+@testable import WhatIfAnswers
+@testable import ReplayAnswers
+@testable import CapacityAnswers
+@testable import ClusterAnswers
+import Documents
 import Foundation
-import Results
 import TestSupport
 import Testing
 
@@ -7,11 +11,9 @@ import Testing
 @Suite("The schemas in docs/schemas")
 struct SchemaFileTests {
     private static let results: [any CommandResult.Type] = [
-        AdviseResult.self, AvailabilityResult.self, CapacityResult.self, CheckResult.self, ClientsResult.self,
-        DesignResult.self, DiffResult.self, LossesResult.self, MaintenanceResult.self, ModelComparisonResult.self,
-        OverviewResult.self, PlaceResult.self, PodPlacementResult.self, RareResult.self, ReplayResult.self,
-        RestartResult.self, RunResult.self, ScenariosResult.self, SweepTable.self, TimelineResult.self,
-        TradeoffResult.self,
+        AvailabilityResult.self, CapacityResult.self, CheckResult.self, ClientsResult.self, DesignResult.self,
+        DiffResult.self, OverviewResult.self, PlaceResult.self, PodPlacementResult.self, ReplayResult.self,
+        RunResult.self, ScenariosResult.self, SweepTable.self, TimelineResult.self,
     ]
 
     @Test("Every format has a schema that matches its type, and describes every field")

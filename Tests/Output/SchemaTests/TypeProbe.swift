@@ -1,4 +1,4 @@
-import Results
+import Documents
 
 /// A decoder that answers every request with a placeholder, and records the requests as the structure of a type.
 final class TypeProbe: Decoder, SingleValueDecodingContainer, UnkeyedDecodingContainer {
@@ -187,6 +187,8 @@ private protocol Inlined {
 }
 
 extension OmittedIfNil: Omittable {}
+extension OmittedIfEmpty: Omittable {}
+extension EmptyIfMissing: Omittable {}
 
 extension Inline: Inlined {
     fileprivate static var group: any Decodable.Type { Value.self }

@@ -21,7 +21,8 @@ struct ClusterSizeCostTests {
         return simulation
     }
 
-    /// The time for which CLUSTER FAILOVER TAKEOVER keeps a replica busy, which saves and broadcasts as a candidate does.
+    /// The time for which CLUSTER FAILOVER TAKEOVER keeps a replica busy, which saves and broadcasts as a candidate
+    /// does.
     private func busyTime(masters: Int, engine: String) throws -> Int64 {
         let simulation = try simulation(masters: masters, engine: engine)
         let start: Int64 = simulation.events.now + 1000

@@ -52,18 +52,18 @@ struct PartTests {
         _ = try sweep.run(threads: 1, journal: journal)
         for number in [3, 1] { #expect(try run(number, of: 3)) }
         #expect(try !run(2, of: 3, stopAfter: 2))
-        let unfinished = #expect(throws: JournalError.self) { try PartMerger(PartContents([1, 2, 3].map(file))) }
+        let unfinished = #expect(throws: JournalError.self) { try PartMerger([1, 2, 3].map(file)) }
         #expect("\(try #require(unfinished))".contains("2.jsonl:1:1: can't be joined: it has 2 of 5 runs"))
         #expect(try run(2, of: 3))
-        let merger = try PartMerger(PartContents([3, 1, 2, 1].map(file)))
+        let merger = try PartMerger([3, 1, 2, 1].map(file))
         try merger.write(to: folder + "/joined")
         let files = try ["joined", "whole"].map { try Data(contentsOf: URL(filePath: "\(folder)/\($0)")) }
         #expect(files[0] == files[1] && !files[0].isEmpty)
-        let missing = #expect(throws: JournalError.self) { try PartMerger(PartContents([file(2)])) }
+        let missing = #expect(throws: JournalError.self) { try PartMerger([file(2)]) }
         #expect("\(try #require(missing))".contains("of 3 parts these are missing: 1, 3"))
         try FileManager.default.removeItem(atPath: file(1))
         _ = try run(1, of: 3, digest: "other")
-        let strange = #expect(throws: JournalError.self) { try PartMerger(PartContents([2, 1, 3].map(file))) }
+        let strange = #expect(throws: JournalError.self) { try PartMerger([2, 1, 3].map(file)) }
         #expect("\(try #require(strange))".contains("a different study"))
     }
 }

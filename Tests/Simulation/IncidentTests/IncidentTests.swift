@@ -21,7 +21,7 @@ struct IncidentTests {
         // With 120 servers, one run takes 30 s.
         "mass-failover": 1,
         // Occurs in one run in 40.
-        "epoch-tie": 80,
+        "epoch-tie": 300,
         "nfs-lock": 10, "prestop-race": 30, "restart-all-new-ips": 6, "two-node-poc": 60, "worker-poweroff": 6,
         "lab-nt-1s": 20, "no-voters": 15,
         // These were observed at the edge of the forecast.

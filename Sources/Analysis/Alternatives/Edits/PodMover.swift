@@ -31,30 +31,14 @@ struct PodMover {
 
     /// The word `workers=`: `place` then fills the new workers, and moves the pods of removed ones with their volumes.
     mutating func setWorkers(_ count: Int) {
-        let change = Self.addWorkers(upTo: count, named: "node", to: &deployment)
-        addedWorkers = change.added
-        let removed = Set(change.spare)
+        let missing: Int = count - deployment.usableWorkers.count
+        let added: [String] = LayoutChange.freeNames(
+            "node", count: missing, besides: deployment.objects.nodes.map(\.name))
+        for name in added { deployment.addWorker(named: name) }
+        addedWorkers = added
+        let removed = Set(deployment.spareWorkers(count: max(0, -missing)))
         deployment.objects.nodes.removeAll { removed.contains($0.name) }
         deployment.objects.pods.removeAll { $0.nodeName.map(removed.contains) ?? false }
-    }
-
-    /// The key `cluster.workers`: only Kubernetes reacts. New workers stay empty, and volumes stay where they are.
-    ///
-    /// - Returns: the workers that were removed.
-    static func setWorkersOnly(_ count: Int, in deployment: inout KubernetesDeployment) -> [String] {
-        let spare = addWorkers(upTo: count, named: "added-worker-", to: &deployment).spare
-        deployment.remove(workers: spare)
-        return spare
-    }
-
-    /// - Returns: the new workers, or those to remove if there are too many.
-    private static func addWorkers(upTo count: Int, named stem: String, to deployment: inout KubernetesDeployment) -> (
-        added: [String], spare: [String]
-    ) {
-        let missing = count - deployment.usableWorkers.count
-        let added = LayoutChange.freeNames(stem, count: missing, besides: deployment.objects.nodes.map(\.name))
-        for name in added { deployment.addWorker(named: name) }
-        return (added, deployment.spareWorkers(count: max(0, -missing)))
     }
 
     /// A worker stays in its zone if that zone remains and has room for it.

@@ -139,6 +139,12 @@ package struct Word: Sendable {
             aliases: ["load", "ops", "qps", "rps", "throughput"],
             .amount(.rate, 0...1e10, today: { $0.model.traffic }, edit: { $0.setTraffic($1) })),
         Word(
+            "wait", example: "1", label: "replicas that clients WAIT for", aliases: [],
+            .choice(
+                ["0", "1"], parse: { text, _ in ["0", "1"].first { $0 == text } },
+                today: { $0.model.environment.clientsWait ? "1" : "0" },
+                edit: { $0.overrides.append("environment.wait=\($1 == "1")") })),
+        Word(
             "data", example: "2GB", label: "data of all shards", aliases: ["dataset", "data-size", "dataset-size"],
             .amount(.bytes, 1e3...1e14, today: { $0.model.dataBytes }, edit: { $0.setData($1) })),
     ]

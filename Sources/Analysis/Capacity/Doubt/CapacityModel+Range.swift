@@ -1,5 +1,5 @@
+import Clients
 import Glibc
-import LoadSimulator
 import Statistics
 package import SystemModel
 

@@ -104,7 +104,7 @@ extension CapacityModel {
     }
 
     private func isEstimated(_ path: String) -> Bool {
-        [.guess, .omitted].contains(ValueOrigin(model.environment.provenance.first { $0.path == path }?.source))
+        [.guess, .omitted].contains(model.environment.provenance.first { $0.path == path }?.origin ?? .omitted)
     }
 
     private var isFsyncSpreadAssumed: Bool {

@@ -45,7 +45,7 @@ extension Demand {
     }
 
     fileprivate func hasTyped(_ paths: [String]) -> Bool {
-        provenance.contains { ValueOrigin($0.source) == .option && paths.contains(where: $0.path.hasPrefix) }
+        provenance.contains { $0.origin == .option && paths.contains(where: $0.path.hasPrefix) }
     }
 }
 

@@ -1,5 +1,5 @@
+package import Clients
 import ClusterModel
-package import LoadSimulator
 import RedisCluster
 package import Statistics
 package import SystemModel

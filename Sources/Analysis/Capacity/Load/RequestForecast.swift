@@ -1,4 +1,4 @@
-import LoadSimulator
+import Clients
 import Statistics
 package import SystemModel
 

@@ -1,5 +1,5 @@
+import Clients
 import ClusterModel
-import LoadSimulator
 import Statistics
 import SystemModel
 

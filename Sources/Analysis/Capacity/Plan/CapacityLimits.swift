@@ -45,8 +45,7 @@ extension CapacityModel {
                 uses.map { use in
                     LimitUse(
                         name: .memoryLimit,
-                        subject: "memory limit of "
-                            + use.nameWithCause(isResident: true, or: " (\(use.largest.state.rawValue))"),
+                        subject: use.subject("memory limit", isResident: true, state: use.largest.state.rawValue),
                         consequence: "the container is OOM-killed", kind: .hard, unit: .bytes,
                         use: use.largest.resident, capacity: limit, isFatal: use.memory.routinePeak > limit)
                 },
@@ -59,7 +58,7 @@ extension CapacityModel {
                 uses.map { use in
                     LimitUse(
                         name: .memoryRequest,
-                        subject: "memory request of \(use.server.name) (\(use.largest.state.rawValue))",
+                        subject: .init("memory request", of: use.server.name, .state(use.largest.state.rawValue)),
                         consequence: "under memory pressure the kubelet evicts it before others", kind: .agreed,
                         unit: .bytes, use: use.largest.resident, capacity: request)
                 })
@@ -74,7 +73,7 @@ extension CapacityModel {
             let longest = demand.slowCommands.filter({ $0.share > 0 }).max(by: { $0.time < $1.time })
         else { return [] }
         let limit = LimitUse(
-            name: .slowCommand, subject: "slowest command (\(longest.name))",
+            name: .slowCommand, subject: .init("slowest command", .state(longest.name)),
             consequence: "the node timeout passes, and "
                 + (model.shape.isReplicated ? "a replica replaces the master" : "the cluster is down"),
             kind: .hard, unit: .seconds, use: longest.time / min(1, site.coreLimit ?? 1),
@@ -84,16 +83,16 @@ extension CapacityModel {
 
     /// A thread can run out of CPU time, or of time altogether if it waits for fsyncs.
     private func threadLimits(_ use: ServerUse) -> [LimitUse] {
-        func limit(_ detail: String, _ amount: Double, of capacity: Double) -> LimitUse {
+        func limit(_ state: String?, _ amount: Double, of capacity: Double) -> LimitUse {
             LimitUse(
-                name: .thread, subject: "main thread of \(use.server.name)\(detail)",
+                name: .thread, subject: .init("main thread", of: use.server.name, state.map { .state($0) }),
                 consequence: "the request queue keeps growing", kind: .hard, unit: .share, use: amount,
                 capacity: capacity)
         }
         let command = use.observed.first { $0.otherCores > 0 && !$0.command.isEmpty }?.command
         let processor = limit(
-            command.map { " (busy with \($0))" } ?? "", use.mainThread.leastCores, of: min(1, site.coreShare))
-        return use.mainThread.waiting > 0 ? [processor, limit(" (with its fsyncs)", use.thread, of: 1)] : [processor]
+            command.map { "busy with \($0)" }, use.mainThread.leastCores, of: min(1, site.coreShare))
+        return use.mainThread.waiting > 0 ? [processor, limit("with its fsyncs", use.thread, of: 1)] : [processor]
     }
 
     var oomConsequence: String {
@@ -107,11 +106,11 @@ extension CapacityModel {
         let uses = allUses.filter { maxMemory(of: $0) > 0 }
         guard !uses.isEmpty else { return [] }
         let policy = directives.maxMemoryPolicy
-        func limit(_ name: LimitUse.Name, _ detail: String, isFatal: Bool, use: (ServerUse) -> Double) -> [LimitUse] {
+        func limit(_ name: LimitUse.Name, _ state: String?, isFatal: Bool, use: (ServerUse) -> Double) -> [LimitUse] {
             fullest(
                 uses.map {
                     LimitUse(
-                        name: name, subject: "maxmemory of \($0.nameWithCause(isResident: false, or: detail))",
+                        name: name, subject: $0.subject("maxmemory", isResident: false, state: state),
                         consequence: isFatal ? oomConsequence : "keys are evicted (\(policy)), and writes go on",
                         kind: isFatal ? .hard : .eviction, unit: .bytes, use: use($0), capacity: maxMemory(of: $0),
                         isFatal: isFatal)
@@ -120,18 +119,18 @@ extension CapacityModel {
         guard let keysOfFullCache else {
             // A server may have a maxmemory that the cluster's files lack.
             let evicts = directives.maxMemory == 0 && policy.hasPrefix("allkeys")
-            let forecast = limit(.maxMemory, "", isFatal: !evicts, use: \.memory.used)
+            let forecast = limit(.maxMemory, nil, isFatal: !evicts, use: \.memory.used)
             return fullest(forecast, orMeasured: evicts ? [] : uses.flatMap(pastUseLimits))
         }
         let bytesPerKey = directives.maxMemory / keysOfFullCache
-        let eviction = limit(.maxMemory, "", isFatal: false) { server in
+        let eviction = limit(.maxMemory, nil, isFatal: false) { server in
             // A server that evicts is shown with the memory that it would need to keep all keys.
             let isEvicting = server.wantedKeys > server.keys
             return isEvicting ? server.wantedKeys * bytesPerKey : server.memory.used
         }
         var withoutTTL: [LimitUse] = []
         if uses.contains(where: { $0.lastingKeys > 0 }) {
-            withoutTTL = limit(.keysWithoutTTL, " (keys without a TTL)", isFatal: true) {
+            withoutTTL = limit(.keysWithoutTTL, "keys without a TTL", isFatal: true) {
                 $0.lastingKeys * bytesPerKey
             }
         }
@@ -149,7 +148,7 @@ extension CapacityModel {
                 let replicaSuffix = use.memory.resync.bufferOnReplica > 0 ? " and its replica" : ""
                 return LimitUse(
                     name: .resyncBuffer,
-                    subject: "output buffer of \(use.server.name)\(replicaSuffix) during a full resync",
+                    subject: .init("output buffer", of: "\(use.server.name)\(replicaSuffix) during a full resync"),
                     consequence: "the full resync aborts and restarts in an endless loop", kind: .hard, unit: .bytes,
                     use: use.memory.resyncBuffer, capacity: capacity)
             })
@@ -166,20 +165,22 @@ extension CapacityModel {
             let worker = site.workers[index]
             let causes = serverUses.lazy.filter { !$0.observed.isEmpty && $0.server.worker == index }
                 .compactMap { $0.memory.observed.mainCause(of: load.steady, isResident: true) }
-            let detail = causes.first.map { " (\($0))" } ?? ", with all its \(serverNoun) at peak"
+            let detail: LimitUse.Subject.Detail =
+                causes.first.map { .fact($0) } ?? .scope("with all its \(serverNoun) at peak")
             memory += memoryLimit(
-                .workerMemory, worker, load.largest, "memory of \(worker.name)\(detail)",
+                .workerMemory, worker, load.largest, .init("memory", of: worker.name, detail),
                 isFatal: load.steady > (worker.memoryBytes ?? .infinity))
             if let limit = worker.cores {
                 // One child that writes a snapshot takes a core of its own, or half of a small worker.
                 cores.append(
                     LimitUse(
-                        name: .workerCPU, subject: "CPU of \(worker.name) during one snapshot or AOF rewrite",
+                        name: .workerCPU,
+                        subject: .init("CPU", of: "\(worker.name) during one snapshot or AOF rewrite"),
                         consequence: "servers wait for a core", kind: .hard, unit: .share,
                         use: load.threads + min(1, limit / 2),
                         capacity: limit))
             }
-            network.append(networkLimit(.network, "network of \(worker.name)", load))
+            network.append(networkLimit(.network, .init("network", of: worker.name), load))
         }
         let measured = serverUses.flatMap { use in
             let capacity = use.server.worker.flatMap { site.workers[$0].memoryBytes }
@@ -195,8 +196,8 @@ extension CapacityModel {
             let name = site.workers[lost].name
             for (index, load) in situations(amounts, serverUses, without: [lost]).enumerated() where index != lost {
                 let worker = site.workers[index]
-                let memoryAfterLoss = LimitUse.Loss(worker: name, resource: "memory of \(worker.name)")
-                let networkAfterLoss = LimitUse.Loss(worker: name, resource: "network of \(worker.name)")
+                let memoryAfterLoss = LimitUse.Loss(of: name, exhausting: "memory", of: worker.name)
+                let networkAfterLoss = LimitUse.Loss(of: name, exhausting: "network", of: worker.name)
                 memory += memoryLimit(.workerMemoryAfterLoss, worker, load.largestWithAll, memoryAfterLoss.subject)
                     .map { $0.applying(after: memoryAfterLoss) }
                 network.append(
@@ -209,7 +210,8 @@ extension CapacityModel {
 
     /// The worker's memory limit as a list of one; empty if the worker's memory is unknown.
     private func memoryLimit(
-        _ name: LimitUse.Name, _ worker: ClusterSite.Worker, _ use: Double, _ subject: String, isFatal: Bool = false
+        _ name: LimitUse.Name, _ worker: ClusterSite.Worker, _ use: Double, _ subject: LimitUse.Subject,
+        isFatal: Bool = false
     ) -> [LimitUse] {
         guard let room = worker.room else { return [] }
         return [
@@ -221,7 +223,9 @@ extension CapacityModel {
         ]
     }
 
-    private func networkLimit(_ name: LimitUse.Name, _ subject: String, _ load: CapacityPlan.WorkerUse.Situation)
+    private func networkLimit(
+        _ name: LimitUse.Name, _ subject: LimitUse.Subject, _ load: CapacityPlan.WorkerUse.Situation
+    )
         -> LimitUse
     {
         LimitUse(
@@ -239,7 +243,7 @@ extension CapacityModel {
                 guard let disk = worker.diskBytes else { return nil }
                 let files = uses.filter { $0.server.worker == index }.reduce(0) { $0 + $1.files.peak }
                 return LimitUse(
-                    name: .disk, subject: "disk of \(worker.name), with all its servers' files at peak",
+                    name: .disk, subject: .init("disk", of: worker.name, .scope("with all its servers' files at peak")),
                     consequence: fullDiskConsequence, kind: .hard, unit: .bytes, use: files,
                     capacity: max(1, disk))
             })
@@ -267,7 +271,8 @@ extension CapacityModel {
             uses.map { use in
                 LimitUse(
                     name: .volume,
-                    subject: "volume of \(use.server.name) (\(model.conf.appendOnly ? "AOF rewrite" : cause))",
+                    subject: .init(
+                        "volume", of: use.server.name, .state(model.conf.appendOnly ? "AOF rewrite" : cause)),
                     consequence: overflow ?? fullDiskConsequence, kind: overflow == nil ? .hard : .agreed,
                     unit: .bytes, use: use.files.peak, capacity: volume,
                     isFatal: isFatal && use.files.peak.isFinite)
@@ -280,7 +285,8 @@ extension CapacityModel {
         let written = uses.reduce(0) { $0 + $1.files.written }
         var limits = [
             LimitUse(
-                name: .storageBandwidth, subject: "network link of the NFS server, all servers together",
+                name: .storageBandwidth,
+                subject: .init("network link", of: "the NFS server", .scope("all servers together")),
                 consequence: "disk I/O slows down on every server", kind: .hard, unit: .bytesPerSecond, use: written,
                 capacity: storageThroughput)
         ]
@@ -288,7 +294,7 @@ extension CapacityModel {
         if nfs.export == .sync, model.conf.appendOnly, model.conf.appendFsync == .everysec {
             limits.append(
                 LimitUse(
-                    name: .storageCommits, subject: "commit capacity of the NFS server's disk",
+                    name: .storageCommits, subject: .init("commit capacity", of: "the NFS server's disk"),
                     consequence: "fsyncs take longer than 2 s and servers freeze", kind: .hard, unit: .share,
                     use: commitsPerSecond(uses) * nfs.commit.mean / 1e9, capacity: 1))
         }

@@ -1,6 +1,6 @@
+package import Clients
 import ClusterModel
 import DiscreteEvent
-package import LoadSimulator
 import RedisCluster
 package import SystemModel
 

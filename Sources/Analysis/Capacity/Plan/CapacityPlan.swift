@@ -93,7 +93,7 @@ extension LimitUse {
     init(latency answers: LoadStudy.Answers, of demand: Demand) {
         let target = demand.expectations
         self.init(
-            name: .latency, subject: "latency target of the busiest master (\(target.quantileName))",
+            name: .latency, subject: .init("latency target", of: "the busiest master", .fact(target.quantileName)),
             consequence: "latency exceeds the target, or requests time out", kind: .hard, unit: .seconds,
             use: answers.expected.value / 1e9, capacity: target.latency)
     }

@@ -36,9 +36,44 @@ package struct LimitUse: Sendable, Equatable {
         case storageStalls = "storage.stalls"
     }
 
+    /// The resource in words. Sentences choose how much of it they name.
+    package struct Subject: Sendable, Equatable {
+        enum Detail: Sendable, Equatable {
+            /// The state in which the use peaks, such as "full resync". With another workload it may be another.
+            case state(String)
+            /// What is counted, such as "with all its pods at peak".
+            case scope(String)
+            /// A measured cause or a quantile, which holds for any workload.
+            case fact(String)
+        }
+
+        /// Such as "memory limit".
+        package let noun: String
+        let owner: String?
+        let detail: Detail?
+
+        init(_ noun: String, of owner: String? = nil, _ detail: Detail? = nil) {
+            (self.noun, self.owner, self.detail) = (noun, owner, detail)
+        }
+
+        /// "memory limit of redis-0".
+        var place: String { owner.map { "\(noun) of \($0)" } ?? noun }
+
+        /// "memory limit of redis-0 (full resync)".
+        package var text: String {
+            switch detail {
+            case .state(let words), .fact(let words): "\(place) (\(words))"
+            case .scope(let words): "\(place), \(words)"
+            case nil: place
+            }
+        }
+
+        /// The words that hold for a larger workload too.
+        package var lasting: String { if case .fact = detail { text } else { place } }
+    }
+
     package let name: Name
-    /// In words, with the place: "memory of node1 while all its pods rewrite".
-    package let subject: String
+    package let subject: Subject
     /// The consequence of exceeding it.
     package let consequence: String
     package let kind: Kind
@@ -54,9 +89,13 @@ package struct LimitUse: Sendable, Equatable {
     package struct Loss: Sendable, Equatable {
         package let worker: String
         /// The subject without the loss: "memory of node2".
-        package let resource: String
+        package var resource: String { subject.place }
+        let subject: Subject
 
-        var subject: String { "\(resource) (if \(worker) is lost)" }
+        init(of worker: String, exhausting noun: String, of survivor: String) {
+            self.worker = worker
+            subject = Subject(noun, of: survivor, .state("if \(worker) is lost"))
+        }
     }
 
     func applying(after loss: Loss) -> LimitUse {
@@ -68,7 +107,7 @@ package struct LimitUse: Sendable, Equatable {
     /// The subject without the state in which its use peaks: "memory of node1".
     package var place: String {
         if let loss { return "\(loss.resource) without \(loss.worker)" }
-        return subject.replacing(/\s\([^()]*\)$|,.*/, with: "")
+        return subject.place
     }
 
     package var isViolated: Bool { kind == .hard && ratio > 1 }

@@ -65,16 +65,16 @@ extension ServerUse.Thread {
 }
 
 extension ServerUse {
-    /// The server's name, with the measured cause of its memory use if there is one, or else with `detail`.
-    func nameWithCause(isResident: Bool, or detail: String = "") -> String {
+    /// Names the measured cause of the memory use if there is one, and otherwise the `state`.
+    func subject(_ noun: String, isResident: Bool, state: String? = nil) -> LimitUse.Subject {
         let total = isResident ? steady : memory.used
         guard let cause = memory.observed.mainCause(of: total, isResident: isResident) else {
-            return server.name + detail
+            return .init(noun, of: server.name, state.map { .state($0) })
         }
         func overhead(_ server: Demand.ObservedServer) -> Double {
             ObservedMemory([server]).counted + (isResident ? server.bufferMemory + server.excessMemory : 0)
         }
-        return "\(observed.max { overhead($0) < overhead($1) }?.displayName ?? server.name) (\(cause))"
+        return .init(noun, of: observed.max { overhead($0) < overhead($1) }?.displayName ?? server.name, .fact(cause))
     }
 }
 
@@ -116,7 +116,7 @@ extension CapacityModel {
             }
             let detail = server.command.isEmpty ? "as measured" : "busy with \(server.command)"
             return LimitUse(
-                name: .thread, subject: "main thread of \(server.displayName) (\(detail))",
+                name: .thread, subject: .init("main thread", of: server.displayName, .state(detail)),
                 consequence: "requests queue up: a thread counts as full from 95 % of its CPU", kind: .hard,
                 unit: .share, use: cores, capacity: capacity)
         }
@@ -128,7 +128,7 @@ extension CapacityModel {
         guard model.conf.appendOnly, model.conf.appendFsync != .no else { return [] }
         return demand.observed.servers.filter(\.delaysFsyncs).prefix(1).map { server in
             LimitUse(
-                name: .storageStalls, subject: "fsync on the storage of \(server.displayName)",
+                name: .storageStalls, subject: .init("fsync on the storage", of: server.displayName),
                 consequence: "the server freezes while it waits for its disk: aof_delayed_fsync is rising", kind: .hard,
                 unit: .seconds, use: 2, capacity: 1)
         }
@@ -144,7 +144,7 @@ extension CapacityModel {
             guard usable > 0, server.residentMemory > usable else { return nil }
             let saved = server.savedMemory(withData: use.memory.keyspace.total) * demand.server.fragmentation
             return LimitUse(
-                name: name, subject: "resident memory of \(use.nameWithCause(isResident: true))",
+                name: name, subject: use.subject("resident memory", isResident: true),
                 consequence: "the server is about to be OOM-killed: it may use 95 % of \(owner)", kind: .hard,
                 unit: .bytes, use: server.residentMemory - saved, capacity: usable)
         }
@@ -155,7 +155,8 @@ extension CapacityModel {
         guard use.memory.peaks.counted > maxMemory(of: use) else { return [] }
         return [
             LimitUse(
-                name: .maxMemory, subject: "maxmemory of \(use.server.name) (\(MemoryState.measured.rawValue))",
+                name: .maxMemory,
+                subject: .init("maxmemory", of: use.server.name, .state(MemoryState.measured.rawValue)),
                 consequence: oomConsequence, kind: .hard, unit: .bytes, use: use.memory.peaks.counted,
                 capacity: maxMemory(of: use))
         ]
@@ -167,7 +168,7 @@ extension CapacityModel {
         guard isFull, use.memory.observed.counted > maxMemory(of: use) / 10 else { return [] }
         return [
             LimitUse(
-                name: .memoryOverhead, subject: "memory besides keys of \(use.nameWithCause(isResident: false))",
+                name: .memoryOverhead, subject: use.subject("memory besides keys", isResident: false),
                 consequence: "keys are evicted to make room, and get less than half of maxmemory", kind: .hard,
                 unit: .bytes, use: use.memory.observed.counted, capacity: maxMemory(of: use) / 2)
         ]
@@ -179,7 +180,7 @@ extension CapacityModel {
         guard !refusing.isEmpty, directives.maxMemoryPolicy.hasPrefix("volatile") else { return [] }
         return [
             LimitUse(
-                name: .keysWithoutTTL, subject: "maxmemory of \(use.nameWithCause(isResident: false))",
+                name: .keysWithoutTTL, subject: use.subject("maxmemory", isResident: false),
                 consequence: oomConsequence, kind: .hard, unit: .bytes, use: use.memory.measuredUse(of: refusing),
                 capacity: maxMemory(of: use), isFatal: true)
         ]
@@ -188,10 +189,10 @@ extension CapacityModel {
     /// Replicas and the two links to each peer count against `maxclients` too (networking.c, acceptCommonHandler).
     func clientLimits(_ use: ServerUse, _ amounts: Demand) -> [LimitUse] {
         let ofCluster = Double(2 * (model.shape.nodes - 1) + model.shape.replicasPerMaster)
-        func limit(_ name: String, clients: Double, reported: Double) -> LimitUse {
+        func limit(_ name: String, state: String? = nil, clients: Double, reported: Double) -> LimitUse {
             let usesDirective = reported == 0 || directives.overridden.contains("maxclients")
             return LimitUse(
-                name: .clients, subject: "maxclients of \(name)",
+                name: .clients, subject: .init("maxclients", of: name, state.map { .state($0) }),
                 consequence: "new clients are refused", kind: .hard, unit: .count, use: clients + ofCluster,
                 capacity: usesDirective ? directives.maxClients : reported)
         }
@@ -201,7 +202,7 @@ extension CapacityModel {
             // The cluster's own connections may have been fewer or more than those of the model.
             let clients = max(server.connections, server.maxClients + 1 - ofCluster)
             return limit(
-                "\(server.displayName) (it refuses clients now)", clients: clients, reported: server.maxClients)
+                server.displayName, state: "it refuses clients now", clients: clients, reported: server.maxClients)
         }
         let busiest = demand.observed.servers.max { $0.connections < $1.connections }
         // The default does not override the files, which may have been edited since.

@@ -9,23 +9,28 @@ extension CapacityPlan {
         /// First with all workers present, then with each other worker that has servers lost in turn.
         package let situations: [Situation]
 
-        /// The load of a worker, in bytes, bytes per second and threads.
+        /// The load of one worker, with all others present or after a loss. Memory is resident memory, in bytes.
+        ///
+        /// After a loss, the worker's own replicas are promoted, and Kubernetes recreates some of the lost pods on it.
+        /// Only `podsWithAll` and `largestWithAll` include those pods.
         package struct Situation: Sendable {
             /// The lost worker; nil if all are present.
             package let lost: String?
             /// The number of this worker's own pods.
             package let pods: Int
+            /// The number of those that are masters.
             package let masters: Int
             /// `pods` plus the lost worker's pods that are recreated here.
             package let podsWithAll: Int
-            /// Resident bytes at rest, and with every pod in its largest state.
+            /// The memory of its own pods at rest.
             package let steady: Double
+            /// The memory of its own pods, with each in its largest state.
             package let largest: Double
             /// `largest` plus the lost worker's pods that are recreated here; equal to `largest` if none is lost.
             package let largestWithAll: Double
-            // The summed utilisation of the servers' main threads, in cores.
+            /// The summed utilisation of the servers' main threads, in cores.
             package let threads: Double
-            /// To and from clients, other servers and the storage.
+            /// Bytes per second to and from clients, other servers and the storage.
             package let sent: Double
             package let received: Double
             /// Shards of the whole cluster without a server.
@@ -35,58 +40,59 @@ extension CapacityPlan {
 }
 
 extension CapacityModel {
-    /// The load of each worker for a workload, by worker.
+    /// The load of each worker for a workload, in the order of `site.workers`.
     ///
     /// - Parameters:
     ///   - normalUses: every server's use with all workers present.
-    ///   - lost: the workers that are gone. Their own entries mean nothing.
-    func situations(_ amounts: Demand, _ normalUses: [ServerUse], without lost: Set<Int>) -> [CapacityPlan.WorkerUse
-        .Situation]
-    {
-        var usesByWorker = [[ServerUse]](repeating: [], count: site.workers.count)
-        for use in lost.isEmpty ? normalUses : uses(amounts, without: lost) {
-            if let worker = use.server.worker { usesByWorker[worker].append(use) }
-        }
-        let displaced = normalUses.filter { $0.server.worker.map(lost.contains) == true }
-        let shardsLost = lost.isEmpty ? 0 : site.shardsLost(without: lost)
-        return usesByWorker.enumerated().map { index, servers in
-            let largest = servers.reduce(0) { $0 + $1.largest.resident }
-            let toStorage = site.onNFS ? servers.reduce(0) { $0 + $1.files.written } : 0
-            let places: Int = Self.pods(requesting: site.memoryRequest ?? 0, in: site.workers[index].room ?? .infinity)
-            let arrivals = arriving(displaced, at: index, without: lost).prefix(max(1, places - servers.count))
+    ///   - lost: the indices of the workers that are gone. Their own entries mean nothing.
+    func situations(
+        _ amounts: Demand, _ normalUses: [ServerUse], without lost: Set<Int>
+    ) -> [CapacityPlan.WorkerUse.Situation] {
+        let usesAfterFailover: [ServerUse] = lost.isEmpty ? normalUses : uses(amounts, without: lost)
+        let usesByWorker: [Int?: [ServerUse]] = Dictionary(grouping: usesAfterFailover, by: \.server.worker)
+        let displaced: [ServerUse] = normalUses.filter { $0.server.worker.map(lost.contains) == true }
+        let shardsLost: Int = lost.isEmpty ? 0 : site.shardsLost(without: lost)
+        return site.workers.indices.map { worker in
+            let own: [ServerUse] = usesByWorker[worker] ?? []
+            let arrivals: [ServerUse] = recreated(displaced, on: worker, besides: own.count, without: lost)
+            let largest: Double = own.sum { $0.largest.resident }
+            let sentToStorage: Double = site.onNFS ? own.sum { $0.files.written } : 0
             return CapacityPlan.WorkerUse.Situation(
-                lost: lost.min().map { site.workers[$0].name }, pods: servers.count,
-                masters: servers.count(where: \.server.isMaster), podsWithAll: servers.count + arrivals.count,
-                steady: servers.reduce(0) { $0 + $1.steady },
-                largest: largest, largestWithAll: largest + arrivals.reduce(0) { $0 + $1.largest.resident },
-                threads: servers.reduce(0) { $0 + $1.mainThread.leastCores },
-                sent: servers.reduce(0) { $0 + $1.network.sent } + toStorage,
-                received: servers.reduce(0) { $0 + $1.network.received }, shardsLost: shardsLost)
+                lost: lost.min().map { site.workers[$0].name },
+                pods: own.count,
+                masters: own.count(where: \.server.isMaster),
+                podsWithAll: own.count + arrivals.count,
+                steady: own.sum { $0.steady },
+                largest: largest,
+                largestWithAll: largest + arrivals.sum { $0.largest.resident },
+                threads: own.sum { $0.mainThread.leastCores },
+                sent: own.sum { $0.network.sent } + sentToStorage,
+                received: own.sum { $0.network.received },
+                shardsLost: shardsLost)
         }
     }
 
-    /// The most pods that the scheduler puts into this much memory.
+    /// The most pods that the scheduler puts into this much memory. The cap keeps unlimited room a finite number.
     static func pods(requesting bytes: Double, in room: Double) -> Int { Int(min(max(0, room) / max(1, bytes), 1e6)) }
 
-    /// The lost pods that are recreated on `worker`. Pods spread evenly over the workers that can take
-    /// them. Unschedulable pods stay Pending and use no memory.
-    private func arriving(_ displaced: [ServerUse], at worker: Int, without lost: Set<Int>) -> ArraySlice<ServerUse> {
-        let movable = displaced.filter { $0.server.fallbackWorkers.contains(worker) }
-        // For each pod, the number of surviving workers that could take it.
-        let targetCounts = movable.map(\.server.fallbackWorkers).map { targets in
-            targets.count - lost.count(where: targets.contains)
-        }
-        let workerCount = max(1, targetCounts.min() ?? 1)
-        let podsPerWorker = (movable.count + workerCount - 1) / workerCount
-        let allowsOnlyOne = movable.contains(where: \.server.isApart)
-        return movable.prefix(allowsOnlyOne ? min(1, podsPerWorker) : podsPerWorker)
+    /// The displaced pods that are recreated on `worker`. Unschedulable pods stay Pending, and use no memory.
+    private func recreated(
+        _ displaced: [ServerUse], on worker: Int, besides ownPods: Int, without lost: Set<Int>
+    ) -> [ServerUse] {
+        let candidates: [ServerUse] = displaced.filter { $0.server.fallbackWorkers.contains(worker) }
+        if candidates.contains(where: \.server.isApart) { return Array(candidates.prefix(1)) }
+        // The pods spread evenly. The one with the fewest surviving workers to go to decides over how many.
+        let choices: [Int] = candidates.map(\.server.fallbackWorkers).map { $0.count - lost.count(where: $0.contains) }
+        let workerCount: Int = max(1, choices.min() ?? 1)
+        let evenShare: Int = (candidates.count + workerCount - 1) / workerCount
+        // The requests limit the share, but one pod always counts, even on a worker that has no room for it.
+        let places: Int = Self.pods(requesting: site.memoryRequest ?? 0, in: site.workers[worker].room ?? .infinity)
+        return Array(candidates.prefix(min(evenShare, max(1, places - ownPods))))
     }
 
     /// The indices in `site.workers` of the workers that have a server.
     func usedWorkers(_ normalUses: [ServerUse]) -> [Int] {
-        var isUsed = [Bool](repeating: false, count: site.workers.count)
-        for use in normalUses { if let worker = use.server.worker { isUsed[worker] = true } }
-        return isUsed.indices.filter { isUsed[$0] }
+        Set(normalUses.compactMap(\.server.worker)).sorted()
     }
 
     /// The use of every worker, with all present and after the loss of each other one.
@@ -103,4 +109,8 @@ extension CapacityModel {
                 situations: loadsByLoss.filter { $0.lost != index }.map { $0.workers[index] })
         }
     }
+}
+
+extension [ServerUse] {
+    fileprivate func sum(of amount: (ServerUse) -> Double) -> Double { reduce(0) { $0 + amount($1) } }
 }

@@ -1,5 +1,5 @@
+import Clients
 package import DiscreteEvent
-import LoadSimulator
 package import RedisCluster
 package import SystemModel
 

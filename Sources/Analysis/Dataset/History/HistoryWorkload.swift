@@ -62,7 +62,7 @@ struct HistoryWorkload {
         if key == "keys", base.hasMeasuredGrowth { return false }
         guard growth != .none, base.historyUse?.growths.contains(key) != true else { return false }
         let source = base.source(of: stated) ?? ""
-        return !Environment.Provenance.isGuess(source) || source == QuantityReader.missingSource
+        return ValueOrigin(source) != .guess || source == QuantityReader.missingSource
     }
 
     mutating func record(_ key: String, _ value: String, source: String? = nil) {

@@ -36,7 +36,7 @@ extension LoadedModel {
 
 extension Demand {
     /// Whether the amounts have been taken from a history, and not measured again since.
-    var isFromHistory: Bool { source(of: "asOf")?.hasPrefix(ValueOrigin.historyPrefix) == true }
+    var isFromHistory: Bool { origin(of: "asOf") == .history }
 
     /// The history's part in the workload, for the assumptions of any answer; nil without a history.
     package var historyClause: String? {

@@ -36,7 +36,7 @@ struct DemandDraft {
     /// Whether the user has set one of these paths, or a path below them.
     func isSet(_ paths: String...) -> Bool {
         demand.provenance.contains { line in
-            ValueOrigin(line.source) == .option && paths.contains { line.path == $0 || line.path.hasPrefix("\($0)[") }
+            line.origin == .option && paths.contains { line.path == $0 || line.path.hasPrefix("\($0)[") }
         }
     }
 

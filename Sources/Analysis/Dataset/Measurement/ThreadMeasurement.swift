@@ -1,7 +1,7 @@
 import Capacity
+import Clients
 import Glibc
 import InputFields
-import LoadSimulator
 import SystemModel
 
 /// Divides the CPU time of the masters' main threads into the costs of a turn of the event loop, of a round trip, and

@@ -48,10 +48,10 @@ struct ContainerEvents {
     }
 
     /// The end of another container in a victim's pod, at about the time of its fault.
-    func otherEnd(during incident: Incident) -> PodEvent? {
+    func otherEnd(during faults: [LoggedFault]) -> PodEvent? {
         others.first { event in
             guard event.kind.endsContainer, let time = event.time else { return false }
-            return incident.faults.contains {
+            return faults.contains {
                 $0.name == event.pod && $0.event == nil && abs($0.outage.time - time) <= LogWindow.longestShutdown
             }
         }

@@ -10,22 +10,19 @@ struct UnloggedStops {
     /// The containers of a new pod start within this time.
     private static let podStart: Int = 5000
 
-    /// Each may have stopped writes for an unknown time.
-    func incidents(in events: [PodEvent]) -> [Incident] {
+    /// In order of time.
+    func all(in events: [PodEvent]) -> [PodEvent] {
         guard let firstLine = logs.servers.flatMap(\.periods).map(\.lowerBound).min() else { return [] }
         let since: Int = firstLine - (logs.entries.first?.kind == .started ? Self.lead : 0)
         var previous: [String: (kind: PodEvent.Kind, time: Int)] = [:]
         let changes: [PodEvent] = events.filter { [.stopped, .placed, .started].contains($0.kind) }
-        return changes.sorted { $0.time ?? 0 < $1.time ?? 0 }.compactMap { event in
-            guard let time = event.time else { return nil }
+        return changes.sorted { $0.time ?? 0 < $1.time ?? 0 }.filter { event in
+            guard let time = event.time else { return false }
             let last = previous.updateValue((event.kind, time), forKey: event.pod)
             let isStop: Bool = event.kind == .stopped && last?.kind != .stopped
             let isRestart: Bool =
                 event.kind == .started && last?.kind == .started && time - (last?.time ?? 0) > Self.podStart
-            guard isStop || isRestart, time >= since, !isLogged(event, at: time) else { return nil }
-            let period = DownPeriod(start: Moment(time, .unknown), end: Moment(time, .inferred), isCertain: false)
-            return Incident(
-                periods: [period], cause: isStop ? .shutdown : .processEnded, span: time...time, unlogged: [event])
+            return (isStop || isRestart) && time >= since && !isLogged(event, at: time)
         }
     }
 

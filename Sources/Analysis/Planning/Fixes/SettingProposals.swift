@@ -12,7 +12,7 @@ extension Proposals {
         let current = (0..<model.shape.nodes).map { model.conf(of: $0).minReplicasToWrite }.max() ?? 0
         let name = "min-replicas-to-write"
         if current == 0 { return setting(.minReplicas, name, "1", title: "\(name) 1") }
-        let warning = Step.note("a master failure may lose more acknowledged writes: see rehearse losses")
+        let warning = Step.note("a master failure may lose more acknowledged writes")
         return setting(.minReplicas, name, "0", title: "\(name) 0 instead of \(current)", [warning])
     }
 

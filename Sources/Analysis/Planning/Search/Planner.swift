@@ -90,12 +90,6 @@ package final class Planner: Sendable {
         return try plan(of: search.pruned(cure), search, offer: nil, helpsClients: false)
     }
 
-    /// Today's cluster with only these fixes; nil if one of them does not apply to it.
-    package func assessment(with fixes: Set<Proposal.Kind>) -> Assessment? {
-        let candidate = pool[Recipe(kinds: fixes)]
-        return candidate.recipe.kinds == fixes && candidate.patched != nil ? candidate.assessment : nil
-    }
-
     /// Why today's cluster can't take a step, or does not need it.
     func explainAbsence(of kind: Proposal.Kind, from recipe: Recipe) -> StepObstacle {
         if recipe.kinds.contains(kind), pool.builder.sequence(recipe).kinds.contains(kind) {
@@ -142,20 +136,17 @@ package final class Planner: Sendable {
     /// The repairs, and the steps that the user insists on.
     func baseRecipe(_ goal: PlanGoal) throws(Interrupted) -> Recipe {
         var recipe = Recipe(kinds: goal.withCompanions(goal.forced).union([.connection]).subtracting(goal.skipped))
-        if goal.forced.contains(.nodeTimeout) { recipe.nodeTimeout = try bestTimeout()?.timeout }
+        if goal.forced.contains(.nodeTimeout) { recipe.nodeTimeout = try bestTimeout() }
         return recipe
     }
 
-    /// The node timeout that `tradeoff` recommends, with today's; nil if they are the same.
-    func bestTimeout() throws(Interrupted) -> (timeout: Int64, now: TimeoutTradeoff.Point, then: TimeoutTradeoff.Point)?
-    {
+    /// The node timeout at the knee of the trade-off, in ms; nil if that is today's.
+    private func bestTimeout() throws(Interrupted) -> Int64? {
         let model = today.model
         guard model.shape.isReplicated, model.defect == nil else { return nil }
         let curve = try TimeoutTradeoff.decisive(for: model, today.effort)
-        guard let knee = curve.knee, let now = curve.points.first(where: { $0.timeout == model.conf.nodeTimeout }),
-            curve.points[knee].timeout != now.timeout
-        else { return nil }
-        return (curve.points[knee].timeout, now, curve.points[knee])
+        guard let knee = curve.knee, curve.points[knee].timeout != model.conf.nodeTimeout else { return nil }
+        return curve.points[knee].timeout
     }
 
     // MARK: The plan

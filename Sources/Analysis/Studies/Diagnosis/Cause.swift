@@ -1,5 +1,6 @@
 import Kubernetes
 import RedisCluster
+package import Survival
 package import SystemModel
 import Wording
 
@@ -42,8 +43,14 @@ extension [Cause] {
 /// Turns the facts that the runs of one model have recorded into causes. Its extensions are in this folder.
 package final class CauseReader: Sendable {
     let model: SystemModel
+    /// The event says how long a killed server stays away, so the kubelet's timings don't explain it.
+    let isRestartTimeStated: Bool
 
-    package init(_ model: SystemModel) { self.model = model }
+    package init(_ model: SystemModel, fault: Fault? = nil) {
+        self.model = model
+        let steps: [Scenario.Step] = if case .scenario(let asked)? = fault { asked.scenario.timeline } else { [] }
+        isRestartTimeStated = steps.contains { if case .kill(_, .some, _) = $0.action { true } else { false } }
+    }
 
     var serverNoun: String { model.kubernetes == nil ? "server" : "pod" }
     var workerNoun: String { model.kubernetes == nil ? "host" : "worker" }

@@ -154,7 +154,9 @@ extension CauseReader {
 
     private var nfsHost: String? { model.isOnNFS ? model.kubernetes?.nfsServerNode.map { "the node \($0)" } : nil }
 
-    private var asksRegistry: Bool { model.kubernetes?.containers.first.map(ImagePull.init(of:)) == .always }
+    private var asksRegistry: Bool {
+        !isRestartTimeStated && model.kubernetes?.containers.first.map(ImagePull.init(of:)) == .always
+    }
 
     /// The setting with the longest time in a stage, if it is an estimate and explains a good part of the stage.
     private func estimate(behind reason: Delay.Reason, lasting time: Double) -> String? {
@@ -164,13 +166,13 @@ extension CauseReader {
         case .master(.loading):
             guard isEstimate("process.loading") else { return nil }
             guard let workload = model.workload, workload.isSizeKnown else { return "environment.process.loading" }
-            let source: String? = workload.demand.source(of: "server.loadRate")
-            return source.map(Environment.Provenance.isGuess) == false ? nil : "demand.server.loadRate"
+            let origin: ValueOrigin = workload.demand.origin(of: "server.loadRate")
+            return [.guess, .omitted].contains(origin) ? "demand.server.loadRate" : nil
         case .master(.workerLost): parts = [("reboot", timings.reboot)]
         case .master(.diskMove): parts = [("diskMove", timings.diskMove)]
         case .master(.podReplacement): parts = [("podStart", timings.podStart)]
         case .master(.restart):
-            guard model.kubernetes != nil else { return nil }
+            guard model.kubernetes != nil, !isRestartTimeStated else { return nil }
             parts = [("containerRestart", timings.containerRestart)]
             if asksRegistry { parts.append(("registryCheck", timings.registryCheck)) }
         default: return nil

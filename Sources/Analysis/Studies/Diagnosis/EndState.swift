@@ -1,4 +1,4 @@
-package import Assessment
+import Assessment
 import ClusterModel
 import SystemModel
 
@@ -30,16 +30,5 @@ package struct EndState: Sendable, Equatable {
         sentence = most.sentence
         count = problems.count
         same = most.count
-    }
-
-    /// Repeats the first runs of a result that end with a problem.
-    package init?(of result: FaultResult, in assessment: Assessment) throws(Interrupted) {
-        let runs = result.runs.filter { !$0.isRecovered || !$0.outcome.missing.isEmpty }
-        self.init(
-            try assessment.effort.concurrently(Array(runs.prefix(SampleSize(assessment.model).pilotRuns))) { run in
-                let simulation = assessment.simulation(repeating: run)
-                let outcome = simulation.replicate(run.outcome.runNumber)
-                return EndStateReader(assessment.model).sentence(simulation, outcome)
-            })
     }
 }

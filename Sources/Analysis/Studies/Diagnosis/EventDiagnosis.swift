@@ -94,7 +94,7 @@ package struct EventDiagnosis {
     }
 
     private init(downtimeOf run: FaultRun, times: [Delay.Reason: Double] = [:], _ model: SystemModel) {
-        let reader = CauseReader(model)
+        let reader = CauseReader(model, fault: run.fault)
         if let downtime = reader.downtime(of: run.outcome, times: times) {
             let involved: [Cause] = downtime.mainStages.map(\.cause) + [downtime.noFailover].compactMap(\.self)
             self.init(.downtime, involved.reduce(downtime.longest.cause) { $0.joined(with: $1) }, run)

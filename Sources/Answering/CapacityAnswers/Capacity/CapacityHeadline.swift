@@ -1,8 +1,9 @@
 import Capacity
+import Clients
 import ClusterAnswers
 import Dataset
-import LoadSimulator
-import Results
+import Documents
+import Indirection
 import SavedText
 import Settings
 import Statistics
@@ -11,20 +12,20 @@ import Wording
 
 /// The first sentences of a capacity report, and the result of `--fail-on full`. Both refer to the requested time.
 struct CapacityHeadline {
-    let plan: CapacityPlan
+    @Indirect private(set) var plan: CapacityPlan
     /// The requested time in months from now; 0 is today.
     let months: Double
     /// The values in the user's files that a history replaces.
     let replaced: [Environment.Provenance]
     /// Set if no workload is stated.
-    var largest: LargestWorkloadText?
+    @Indirect var largest: LargestWorkloadText?
     /// An event that today's workload breaks, although a smaller one does not.
     var outgrownEvent: String?
     var endlessResync: EndlessResync?
-    private let doubts: DoubtText
+    @Indirect private var doubts: DoubtText
     private let unknownGrowth: UnknownGrowth?
     /// The undecided limits that the order leaves out, which may lie beyond the requested time.
-    private let unordered: DoubtText?
+    @Indirect private var unordered: DoubtText?
 
     init(plan: CapacityPlan, months: Double, replaced: [Environment.Provenance] = [], unordered: DoubtText? = nil) {
         self.plan = plan
@@ -333,19 +334,19 @@ struct CapacityHeadline {
     private func consequence(of forecast: LimitForecast) -> String {
         let range: String? = forecast.isExceeded ? nil : history?.dates(of: forecast)?.text
         let state: String = forecast.limit.unit == .bytes ? "full" : "exceeded"
-        return "Once the \(forecast.limit.subject) is \(state), \(forecast.limit.consequence)."
+        return "Once the \(forecast.limit.subject.text) is \(state), \(forecast.limit.consequence)."
             + (range.map { " The date's range: \($0)." } ?? "")
     }
 
     /// A failed condition for each limit that is reached. If there is none, one passed or undecided condition.
-    var conditions: [OverviewResult.Condition] {
-        func condition(_ id: String, _ verdict: OverviewResult.Condition.Outcome, _ found: String)
-            -> OverviewResult.Condition
+    var conditions: [GateCondition] {
+        func condition(_ id: String, _ verdict: GateCondition.Outcome, _ found: String)
+            -> GateCondition
         {
             let allowed = "nothing is full \(months > 0 ? "within \(monthsText)" : "today")"
             return .init(id: id, cluster: plan.model.model.name, verdict: verdict, found: found, allowed: allowed)
         }
-        var failed: [OverviewResult.Condition] = reachedLimits.map {
+        var failed: [GateCondition] = reachedLimits.map {
             condition($0.limit.name.rawValue, .failed, finding($0))
         }
         if let resync = decisiveResync { failed.append(condition("resync", .failed, resync.finding)) }

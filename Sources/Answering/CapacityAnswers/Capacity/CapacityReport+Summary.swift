@@ -1,7 +1,7 @@
 import Capacity
 import ClusterAnswers
+import Documents
 import ModelFile
-import Results
 import Statistics
 import Studies
 import Survival
@@ -10,26 +10,25 @@ import Wording
 
 extension CapacityReport {
     /// - Parameter order: the order's part of the headline, and its notes.
-    func summary(with order: (sentence: String?, notes: [AnswerNote])?) -> CapacitySummary {
+    func summary(with order: (sentence: String?, notes: [AnswerNote])?, next: String) -> CapacitySummary {
         let requests: Double = demand.reads.value + demand.writes.value
         let latency = (plan.verdict.requests?.latencyByLoad ?? []).compactMap { factor, nanoseconds in
             (nanoseconds / 1e9).finite(decimals: 9).map {
                 CapacitySummary.LatencyPoint(requestsPerSecond: (factor * requests).rounded(decimals: 1), seconds: $0)
             }
         }
-        var summary = CapacitySummary(
-            outcome: headline.outcome, start: (demand.asOf ?? loaded.today)?.description,
-            caveats: headline.caveats + failures, latency: latency)
-        let verdict = headline.brief(from: demand.asOf ?? loaded.today)
+        let start: CivilDate? = demand.asOf ?? loaded.today
+        let verdict = headline.brief(from: start)
         let action: String? = headline.decisiveResync?.remedy ?? order?.sentence
-        summary.headline = [verdict.sentence, action].compactMap(\.self).joined(separator: " ")
-        summary.notes = verdict.notes + (order?.notes ?? [])
+        var notes: [AnswerNote] = verdict.notes + (order?.notes ?? [])
         if simulatesOnlyLosses {
-            summary.notes?.append(
+            notes.append(
                 AnswerNote(.but, "Only the loss of a worker or a zone was checked: -o wide simulates all events."))
         }
-        headline.largest?.fill(&summary)
-        return summary
+        return CapacitySummary(
+            outcome: headline.outcome, start: start?.description, caveats: headline.caveats + failures,
+            latency: latency, headline: [verdict.sentence, action].compactMap(\.self).joined(separator: " "),
+            notes: notes, next: next, mostData: headline.largest?.mostData, mostTraffic: headline.largest?.mostTraffic)
     }
 
     /// The events that stop writes today or within the planning period, in words.
@@ -50,7 +49,7 @@ extension CapacityReport {
             let when = reached.allSatisfy { ($0.factor ?? 1) < 1 } ? "is" : "becomes"
             sentences.append("The workload \(when) too large for today's cluster if \(clause(reached.map(\.id))).")
         }
-        if let failingEvents {
+        if !failingEvents.isEmpty {
             sentences.append(
                 "Apart from its capacity, today's cluster does not recover intact if \(clause(failingEvents)). "
                     + "The report of rehearse overview has the fixes.")

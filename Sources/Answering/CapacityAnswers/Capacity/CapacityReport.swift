@@ -1,12 +1,13 @@
 import Assessment
 import Capacity
+import Clients
 import ClusterAnswers
 import Dataset
+import Documents
+import Indirection
 import InputFields
-import LoadSimulator
 import ModelFile
 import Planning
-import Results
 import Sizing
 import Statistics
 import Studies
@@ -16,20 +17,20 @@ import Wording
 
 /// The result of `capacity`, before formatting.
 struct CapacityReport {
-    let headline: CapacityHeadline
+    @Indirect private(set) var headline: CapacityHeadline
     /// Nil without a workload, or if no number of shards is enough.
-    let sizing: SizeTable?
+    @Indirect private(set) var sizing: SizeTable?
     /// Nil without a workload.
-    let purchase: Purchase?
+    @Indirect private(set) var purchase: Purchase?
     let modelPath: [String]
     /// The values of `--set`.
     let overrides: [String]
     /// The arguments that reproduce the report.
     let arguments: [String]
     let inputs: [InputFile]
-    let loaded: LoadedModel
+    @Indirect private(set) var loaded: LoadedModel
     /// Nil if the cluster is too large to simulate.
-    let study: OverviewStudy?
+    @Indirect private(set) var study: OverviewStudy?
     /// The study has only the losses of a worker and of a zone, and no breaking points.
     var simulatesOnlyLosses: Bool = false
 
@@ -82,14 +83,14 @@ struct CapacityReport {
     }
 
     /// The events that are DOWN for another reason than the workload; nil if there is none.
-    var failingEvents: [String]? {
-        guard let study else { return nil }
+    var failingEvents: [String] {
+        guard let study else { return [] }
         // Without breaking points, only the layout shows that a failure is not due to the workload.
         let down = study.events.filter {
             !simulatesOnlyLosses && $0.status == .down && $0.problem()?.isOfCapacity != true
         }
         let kinds = Set(down.map(\.kind)).subtracting(study.breakingPoints.map(\.kind)).union(kindsThatFailAnyway)
-        return kinds.isEmpty ? nil : FaultKind.allCases.filter(kinds.contains).map(\.rawValue)
+        return FaultKind.allCases.filter(kinds.contains).map(\.rawValue)
     }
 
     var notes: [String] {
@@ -190,15 +191,13 @@ struct CapacityReport {
     }
 
     var envelope: ResultEnvelope {
-        var envelope = ResultEnvelope(
+        ResultEnvelope(
             "capacity", arguments: arguments, inputs: inputs, settings: overrides, assumptions: assumptions,
             notModelled: notModelled,
             evidence: [
                 "The formulas for memory, files, the cluster bus and commits were validated against "
                     + "\(checks.server). Each is listed with its error."
-            ])
-        envelope.addDetails(of: loaded, arguments)
-        return envelope
+            ], loaded: loaded)
     }
 
     /// The sizes for today's workload, regardless of the requested time.

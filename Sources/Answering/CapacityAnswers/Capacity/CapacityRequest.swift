@@ -3,12 +3,12 @@ import Assessment
 import Capacity
 package import ClusterAnswers
 import Dataset
+package import Documents
 import Findings
 import ModelFile
 import ModelSources
 import Planning
 package import Requests
-package import Results
 import SavedText
 import Scenarios
 import Settings
@@ -42,7 +42,7 @@ package struct CapacityRequest {
     private var input: ClusterInput { options.input }
 
     /// Returns the result, and the conditions of `--fail-on full`, which are evaluated even without that option.
-    package func answer() throws -> (answer: Answer<CapacityResult>, conditions: [OverviewResult.Condition]) {
+    package func answer() throws -> (answer: Answer<CapacityResult>, conditions: [GateCondition]) {
         let (loaded, measured) = try load()
         input.host.willSimulate(context: "It happened in capacity of \(input.name) with --seed \(options.seed).")
         let model = try Self.capacityModel(of: loaded)
@@ -83,51 +83,52 @@ package struct CapacityRequest {
             arguments: input.arguments + arguments + ["--runs", "\(options.runCount)", "--seed", "\(options.seed)"],
             inputs: loaded.inputFiles(scenario: nil), loaded: loaded,
             study: study, simulatesOnlyLosses: study != nil && isBrief && plan.limits.lacksMostMemory)
-        var result: CapacityResult = resultWithoutOrder(of: report, model: model)
         let order = purchase.map {
             OrderText(
                 purchase: $0, plan: basis.plan, months: months, isDecided: isDecided, omitsLimits: basis.doubts != nil,
                 start: model.demand.asOf ?? loaded.today,
-                failingEvents: report.failingEvents ?? [], breakingPoints: report.eventLimits,
+                failingEvents: report.failingEvents, breakingPoints: report.eventLimits,
                 resyncRemedy: headline.decisiveResync?.remedy)
         }
-        if !input.host.isInterrupted { (result.order, result.cures) = (order?.order, order?.cures) }
-        result.summary = report.summary(with: result.order.flatMap { order?.brief($0) })
-        let next: String = try nextCommand(after: result, headline)
-        result.summary?.next = next
-        if input.host.isInterrupted { result.interrupted = true }
         let conditions = report.headline.conditions
-        if isGate { result.gate = .init(conditions) }
+        let result: CapacityResult = try result(of: report, order, model: model, conditions: conditions)
         let orderPlan: OrderPlan? = purchase?.followed.flatMap { OrderPlan($0, today: model, options) }
         var patch: PlannedPatch = patch(of: report.resizing, order: orderPlan, for: loaded)
         if let reason = report.reasonForAdvice { patch.omission = reason + (patch.omission.map { " \($0)" } ?? "") }
         return (Answer(result: result, patch: patch, isComplete: !input.host.isInterrupted), conditions)
     }
 
-    private func resultWithoutOrder(of report: CapacityReport, model: CapacityModel) -> CapacityResult {
-        var result: CapacityResult = report.result
-        result.breakingPoints = report.eventLimits
-        result.notes = report.notes
-        result.failingEvents = report.failingEvents
+    private func result(
+        of report: CapacityReport, _ text: OrderText?, model: CapacityModel, conditions: [GateCondition]
+    )
+        throws -> CapacityResult
+    {
+        let cache: CacheSummary? =
+            model.lacksWorkload ? nil : CacheText(model, limits: report.plan.limits, months: months)?.summary
+        // An interrupted search may have missed the best order.
+        let text: OrderText? = input.host.isInterrupted ? nil : text
+        let order: CapacityOrder? = text?.order
+        let next: String = try nextCommand(after: order, isCache: cache != nil, report.headline)
         // A measured workload is today's, so it has not grown since a stated date.
-        if measure == nil { result.demand.grownSince = model.demand.grownSince?.description }
-        if !model.lacksWorkload {
-            result.cache = CacheText(model, limits: report.headline.plan.limits, months: months)?.summary
-        }
-        return result
+        let grownSince: CivilDate? = measure == nil ? model.demand.grownSince : nil
+        return report.result(
+            summary: report.summary(with: order.flatMap { text?.brief($0) }, next: next), order: order,
+            cures: text?.cures ?? [], cache: cache, grownSince: grownSince, gate: isGate ? GateResult(conditions) : nil,
+            isInterrupted: input.host.isInterrupted)
     }
 
-    private func nextCommand(after result: CapacityResult, _ headline: CapacityHeadline) throws -> String {
+    private func nextCommand(after order: CapacityOrder?, isCache: Bool, _ headline: CapacityHeadline) throws -> String
+    {
         var words: [String] = headline.plan.model.lacksWorkload ? LargestWorkloadText.example : ["-o", "wide"]
         if let shards = headline.decisiveResync?.shards, !input.overrides.contains(where: { $0.hasPrefix("shards=") }) {
             words = ["--set", "shards=\(shards)"]
-        } else if result.order?.outcome == .needed, try input.draft()?.changesObjects != true {
+        } else if order?.outcome == .needed, try input.draft()?.changesObjects != true {
             words = ["--patch", "fix"]
         } else if !headline.decidingSettings.isEmpty {
             words = (isGate ? ["--fail-on", "full"] : []) + headline.decidingSettings.flatMap { ["--set", $0] }
-        } else if result.order?.outcome == .later, months == 0, result.cache == nil {
+        } else if order?.outcome == .later, months == 0, !isCache {
             words = ["--in", "12months"]
-        } else if let smaller = result.order?.smaller?.set {
+        } else if let smaller = order?.smaller?.set {
             words = smaller.flatMap { ["--set", $0] }
         }
         return input.followUp("capacity", arguments + words)

@@ -1,13 +1,17 @@
 import Capacity
 import ClusterAnswers
-import Results
+import Documents
 import Statistics
 import SystemModel
 
 /// Converts the report to its JSON form, `CapacityResult`. Each helper copies and rounds one part; the fields and their
 /// units are documented on the result's types.
 extension CapacityReport {
-    var result: CapacityResult {
+    /// - Parameter grownSince: the earlier date of the stated figures, if they were projected from there.
+    func result(
+        summary: CapacitySummary, order: CapacityOrder?, cures: [CapacityCure], cache: CacheSummary?,
+        grownSince: CivilDate?, gate: GateResult?, isInterrupted: Bool
+    ) -> CapacityResult {
         let envelope = envelope
         let storage = CapacityResult.Storage(
             nfs: plan.model.site.onNFS, commitsPerSecond: rounded(plan.commitsPerSecond, decimals: 3),
@@ -16,35 +20,29 @@ extension CapacityReport {
         let lowCoreLimit: Double? = plan.model.site.coreLimit.flatMap { cores in
             cores < 2 ? rounded(cores, decimals: 3) : nil
         }
-        var result = CapacityResult(
-            header: envelope.header, model: plan.model.model.name, path: modelPath.joined(separator: " "),
-            set: overrides,
-            engine: plan.model.model.engine.rawValue, seed: UInt64(plan.seed), replications: plan.runCount,
-            verdict: headline.text, fits: headline.endlessResync?.isToday == true ? false : plan.isEnough,
-            unknown: plan.unknown.map(\.rawValue),
-            memoryNeeded: memoryNeeded,
-            demand: workload, limits: plan.limits.map(limit), servers: plan.now.map(usage(ofServer:)),
-            workers: plan.workers.map(usage(ofWorker:)), storage: storage, answers: plan.answers.map(responseTimes),
-            pods: plan.fits.map(podFit), checkedAgainst: checks.server, checks: checks.checks.map(formulaCheck),
-            advice: envelope.advice(ending.change),
-            coreLimit: lowCoreLimit,
-            later: months > 0 ? sizing.map(future) : nil,
-            provenance: envelope.provenance)
+        let history: HistoryText? = HistoryText(plan)
         let undecided: Set<LimitUse.Name> = headline.undecidedLimits
-        for index in plan.limits.indices where undecided.contains(plan.limits[index].limit.name) {
-            result.limits[index].undecided = true
+        let limits: [CapacityLimit] = plan.limits.map {
+            limit($0, isUndecided: undecided.contains($0.limit.name), range: history?.dates(of: $0))
         }
-        if let history = HistoryText(plan) {
-            result.history = history.summary(months: months)
-            for (index, limit) in plan.limits.enumerated() { result.limits[index].range = history.dates(of: limit) }
-        }
-        if let sizing {
-            result.sizes = SizeRows(sizing: sizing, model: plan.model).rows
-            result.trends = UsageTrend.all(of: plan.model, sizing: sizing, history: plan.history).map(trend)
-            result.losses = LossLoad.worst(of: plan.model, sizing: sizing).map(load)
-            result.unsolved = unsolved
-        }
-        return result
+        let sizes: [ResourceSize]? = sizing.map { SizeRows(sizing: $0, model: plan.model).rows }
+        let trends: [UsageTrend] =
+            sizing.map { UsageTrend.all(of: plan.model, sizing: $0, history: plan.history) } ?? []
+        let losses: [LossLoad] = sizing.map { LossLoad.worst(of: plan.model, sizing: $0) } ?? []
+        let fits: Bool? = headline.endlessResync?.isToday == true ? false : plan.isEnough
+        return CapacityResult(
+            header: envelope.header, model: plan.model.model.name, path: modelPath.joined(separator: " "),
+            set: overrides, engine: plan.model.model.engine.rawValue, seed: UInt64(plan.seed),
+            replications: plan.runCount, verdict: headline.text, summary: summary, fits: fits,
+            unknown: plan.unknown.map(\.rawValue), memoryNeeded: memoryNeeded, demand: workload(grownSince: grownSince),
+            limits: limits, servers: plan.now.map(usage(ofServer:)), workers: plan.workers.map(usage(ofWorker:)),
+            storage: storage, answers: plan.answers.map(responseTimes), pods: plan.fits.map(podFit),
+            checkedAgainst: checks.server, checks: checks.checks.map(formulaCheck),
+            advice: envelope.advice(ending.change), coreLimit: lowCoreLimit,
+            later: months > 0 ? sizing.map(future) : nil, sizes: sizes, trends: trends.map(trend),
+            losses: losses.map(load), unsolved: sizing == nil ? [] : unsolved, breakingPoints: eventLimits,
+            failingEvents: failingEvents, history: history?.summary(months: months), order: order, cures: cures,
+            cache: cache, notes: notes, gate: gate, interrupted: isInterrupted, provenance: envelope.provenance)
     }
 
     /// Rounds a value for JSON; nil if it is missing or not finite.
@@ -91,7 +89,7 @@ extension CapacityReport {
             shardsLost: loss.shardsLost)
     }
 
-    private var workload: CapacityResult.Workload {
+    private func workload(grownSince: CivilDate?) -> CapacityResult.Workload {
         let demand = demand.atNormalLoad
         let expected = demand.expectations
         return CapacityResult.Workload(
@@ -104,13 +102,15 @@ extension CapacityReport {
                 quantile: rounded(expected.quantile, decimals: 6), latency: rounded(expected.latency, decimals: 9),
                 timeout: rounded(expected.timeout, decimals: 9),
                 availability: rounded(expected.availability, decimals: 9)),
+            grownSince: grownSince?.description,
             peak: demand.peak.factor > 1 ? demand.peak.factor.rounded(decimals: 4) : nil)
     }
 
-    private func limit(_ forecast: LimitForecast) -> CapacityLimit {
+    private func limit(_ forecast: LimitForecast, isUndecided: Bool, range: LimitDates?) -> CapacityLimit {
         let limit = forecast.limit
         return CapacityLimit(
-            name: limit.name.rawValue, subject: limit.subject, consequence: limit.consequence,
+            name: limit.name.rawValue, subject: limit.subject.text, noun: limit.subject.noun,
+            consequence: limit.consequence,
             kind: CapacityLimit.Kind(rawValue: limit.kind.rawValue) ?? .hard,
             unit: limit.unit.inResults, use: Numeral(limit.use, decimals: 6),
             capacity: Numeral(limit.capacity, decimals: 6),
@@ -120,7 +120,7 @@ extension CapacityReport {
             },
             headroomPercent: rounded(forecast.headroom * 100, decimals: 3),
             months: rounded(forecast.months, decimals: 3),
-            date: forecast.months.flatMap(date(in:)))
+            date: forecast.months.flatMap(date(in:)), undecided: isUndecided, range: range)
     }
 
     private func usage(ofServer use: ServerUse) -> ServerUsage {

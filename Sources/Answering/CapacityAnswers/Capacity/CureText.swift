@@ -3,8 +3,9 @@ import Assessment
 import Capacity
 import ClusterAnswers
 import DiscreteEvent
+import Documents
+import Indirection
 import RedisCluster
-import Results
 import RolloutSimulation
 import Rollouts
 import Sizing
@@ -15,10 +16,10 @@ import Wording
 
 /// Describes one option: the change, the time that it takes, its risk and its cost.
 struct CureText {
-    let option: SizeOption
-    let today: SizeComparison
+    @Indirect private(set) var option: SizeOption
+    @Indirect private(set) var today: SizeComparison
     /// The workload that it is sized for.
-    let amounts: Demand
+    @Indirect private(set) var amounts: Demand
     /// The day from which the months count.
     let start: CivilDate?
     /// An undecided limit is left out, so the margin is unknown.
@@ -38,38 +39,38 @@ struct CureText {
         return ofPods.contains { change[$0] != nil } || changesWorkerSize || (change[.workers] != nil && !movesSlots)
     }
 
-    var cure: CapacityCure {
-        let before = (today.sizes.serverMemory ?? serverMemory) * Double(model.shape.nodes)
-        let months = option.months.map { ($0 * 10).rounded(.down) / 10 }
-        var cure = CapacityCure(
-            id: CapacityCure.Name(rawValue: option.change.id.rawValue) ?? .settings, shards: shards,
-            serverMemory: serverMemory,
-            addedMemory: serverMemory * Double(today.servers(after: option.change)) - before,
-            order: Phrase.list(actions),
-            seconds: seconds.rounded(), risk: risk, months: months,
-            date: option.months.flatMap { start?.adding(months: $0) }?.description)
-        cure.set = option.change.words(for: today.model)
-        cure.workers = workers
-        cure.changes = changes
-        for regression in option.regressions {
-            guard case .slower = regression.effect else { continue }
-            cure.slowerEvents = (cure.slowerEvents ?? []) + [regression.kind.rawValue]
-        }
-        if !omitsLimits { cure.headroomPercent = ((option.factor - 1) * 100).finite(decimals: 0) }
-        if option.isReadBack, option.model.model.zones.count > 1 { cure.holdsWithoutZone = zoneProblem == nil }
-        if let cost = today.cost(after: option.change), let current = today.cost {
-            cure.monthlyCost = cost.rounded(decimals: 2)
-            cure.addedMonthlyCost = (cost - current).rounded(decimals: 2)
-        }
-        return cure
-    }
+    var cure: CapacityCure { cure(failing: []) }
 
     /// The option for a cluster that does not survive these events even today.
     func cure(failing events: [String]) -> CapacityCure {
-        var warned: CapacityCure = cure
-        guard restartsServers, events.contains(FaultKind.rollingRestart.rawValue) else { return warned }
-        warned.risk += "; fix rolling-restart first, because the cluster does not survive it today"
-        return warned
+        let isRestartFatal: Bool = restartsServers && events.contains(FaultKind.rollingRestart.rawValue)
+        let warning: String = "; fix rolling-restart first, because the cluster does not survive it today"
+        return cure(
+            CapacityCure.Name(rawValue: option.change.id.rawValue) ?? .settings, order: Phrase.list(actions),
+            risk: isRestartFatal ? risk + warning : risk)
+    }
+
+    /// The option as a smaller cluster that would do.
+    var smallerCluster: CapacityCure { cure(.smaller, order: "go to \(cluster)", risk: risk) }
+
+    private func cure(_ id: CapacityCure.Name, order: String, risk: String) -> CapacityCure {
+        let before = (today.sizes.serverMemory ?? serverMemory) * Double(model.shape.nodes)
+        let addedMemory: Double = serverMemory * Double(today.servers(after: option.change)) - before
+        let months = option.months.map { ($0 * 10).rounded(.down) / 10 }
+        let headroom: Double? = omitsLimits ? nil : ((option.factor - 1) * 100).finite(decimals: 0)
+        let hasZones: Bool = option.isReadBack && option.model.model.zones.count > 1
+        var cost: (total: Double, added: Double)?
+        if let total = today.cost(after: option.change), let current = today.cost { cost = (total, total - current) }
+        let slowerEvents: [String] = option.regressions.compactMap { regression in
+            if case .slower = regression.effect { regression.kind.rawValue } else { nil }
+        }
+        return CapacityCure(
+            id: id, shards: shards, serverMemory: serverMemory, addedMemory: addedMemory, order: order,
+            seconds: seconds.rounded(), risk: risk, months: months,
+            date: option.months.flatMap { start?.adding(months: $0) }?.description,
+            set: option.change.words(for: today.model), workers: workers, headroomPercent: headroom,
+            holdsWithoutZone: hasZones ? zoneProblem == nil : nil, monthlyCost: cost?.total.rounded(decimals: 2),
+            addedMonthlyCost: cost?.added.rounded(decimals: 2), changes: changes, slowerEvents: slowerEvents)
     }
 
     // MARK: The change
@@ -78,15 +79,13 @@ struct CureText {
         let resources: [SizedResource] = [.shards, .workers] + SizedResource.ofWorker + SizedResource.ofServer
         return resources.compactMap { resource in
             guard let size = change[resource] else { return nil }
-            var row = ResourceSize(
-                resource: resource.rawValue, name: resource.name(isBare: today.model.site.isBare),
-                unit: SizeRows.unit(of: resource), today: today.sizes[resource], needed: size, months: nil, date: nil,
-                reason: "")
-            if resource == .replicaBuffer, size <= today.model.directives.replicaBufferHard {
-                row.name += " (soft limit)"
-                row.today = today.model.directives.replicaBufferSoft
-            }
-            return row
+            let isSoftLimit: Bool = resource == .replicaBuffer && size <= today.model.directives.replicaBufferHard
+            let name: String = resource.name(isBare: today.model.site.isBare)
+            return ResourceSize(
+                resource: resource.rawValue, name: isSoftLimit ? "\(name) (soft limit)" : name,
+                unit: SizeRows.unit(of: resource),
+                today: isSoftLimit ? today.model.directives.replicaBufferSoft : today.sizes[resource], needed: size,
+                months: nil, date: nil, reason: "")
         }
     }
 

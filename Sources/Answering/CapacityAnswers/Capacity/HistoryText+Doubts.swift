@@ -1,6 +1,6 @@
 import Capacity
 import ClusterAnswers
-import Results
+import Documents
 import SystemModel
 import Wording
 
@@ -55,10 +55,8 @@ extension HistoryText {
 
     /// Such as "the volume is full", without the server and the circumstances.
     private func clause(_ limit: LimitUse, verb: String) -> String {
-        let noun: String = limit.place.split(separator: " ").prefix { $0 != "of" }.prefix(3)
-            .joined(separator: " ")
         let article: String = [.maxMemory, .keysWithoutTTL, .clients].contains(limit.name) ? "" : "the "
-        return "\(article)\(noun) \(verb) \(limit.unit == .bytes ? "full" : "at its limit")"
+        return "\(article)\(limit.subject.noun) \(verb) \(limit.unit == .bytes ? "full" : "at its limit")"
     }
 
     private func time(_ doubt: HistoryOutlook.Doubt) -> String {

@@ -1,5 +1,6 @@
 import Capacity
-import Results
+import ClusterAnswers
+import Documents
 import Statistics
 import SystemModel
 

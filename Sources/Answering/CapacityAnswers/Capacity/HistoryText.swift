@@ -1,5 +1,7 @@
 import Capacity
-import Results
+import ClusterAnswers
+import Documents
+import Indirection
 import Settings
 import SystemModel
 import Wording
@@ -8,7 +10,7 @@ import Wording
 struct HistoryText {
     typealias Metric = LoadHistory.Metric
 
-    let plan: CapacityPlan
+    @Indirect private(set) var plan: CapacityPlan
     let outlook: HistoryOutlook
 
     init?(_ plan: CapacityPlan) {

@@ -1,6 +1,6 @@
 import Capacity
 import ClusterAnswers
-import Results
+import Documents
 import SystemModel
 import Wording
 
@@ -17,6 +17,7 @@ extension CapacityPlan {
             ? "its used_memory_peak"
             : "\(size(server.residentMemory)) resident, and \(size(server.copiedMemory)) that its last fork copied"
         return
-            "\(server.name.isEmpty ? "A server" : server.name) has already needed \(size(server.neededMemory)): \(cause)."
+            "\(server.name.isEmpty ? "A server" : server.name) has already needed \(size(server.neededMemory)): "
+            + "\(cause)."
     }
 }

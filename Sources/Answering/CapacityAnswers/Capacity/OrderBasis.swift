@@ -1,14 +1,15 @@
 import Capacity
 import ClusterAnswers
+import Indirection
 import Sizing
 import SystemModel
 
 /// The cluster as an order sees it: with its undecided limits at their favourable end, so that only the known ones
 /// call for a purchase.
 struct OrderBasis {
-    let plan: CapacityPlan
+    @Indirect private(set) var plan: CapacityPlan
     /// The limits that are left out; nil if none that would get an order is undecided.
-    let doubts: DoubtText?
+    @Indirect private(set) var doubts: DoubtText?
     private let outlook: Double
 
     init(_ estimated: CapacityPlan, months: Double, shouldStop: @escaping () -> Bool) {

@@ -1,6 +1,7 @@
 import Capacity
 import ClusterAnswers
-import Results
+import Documents
+import Indirection
 import Sizing
 import Statistics
 import Survival
@@ -9,8 +10,8 @@ import Wording
 
 /// Turns a `Purchase` into the order and the cures of a result.
 struct OrderText {
-    let purchase: Purchase
-    let plan: CapacityPlan
+    @Indirect private(set) var purchase: Purchase
+    @Indirect private(set) var plan: CapacityPlan
     /// The planning period, in months from now.
     let months: Double
     /// False if the input does not show whether the cluster fits.
@@ -62,59 +63,61 @@ struct OrderText {
             omitsLimits: omitsLimits)
     }
 
-    var cures: [CapacityCure]? { purchase.order?.options.map { text(of: $0).cure(failing: failingEvents) } }
+    var cures: [CapacityCure] { (purchase.order?.options ?? []).map { text(of: $0).cure(failing: failingEvents) } }
 
     var order: CapacityOrder {
-        var order = CapacityOrder(
-            outcome: .nothingNeeded, summary: "", details: [], headroom: purchase.order?.headroom ?? demand.headroom,
-            leadTime: leadTime)
-        order.monthlyCostToday = today.cost?.rounded(decimals: 2)
-        order.currency = demand.purchasing.prices.currency
         switch purchase {
-        case .needed(let found), .later(let found):
-            order.outcome = if case .needed = purchase { .needed } else { .later }
-            let first: CureText = text(of: found.options[0])
-            let cure = first.cure
-            let steps: [CapacityOrder.Step] = found.schedule.enumerated().map { index, step in
-                scheduled(step, shortage: index == 0 ? earliestShortage : step.due)
-            }
-            let due: Double = steps[0].months
-            order.schedule = steps
-            order.months = (due * 10).rounded(.down) / 10
-            order.date = date(in: due)?.description
-            let delivery: String? = leadTime > 0 && due > 0 ? "That leaves \(leadTimeText) for the delivery." : nil
-            order.summary = sentences(steps.map(instruction) + [delivery, duration(cure), cost(cure)])
-            order.deferral = found.deferral.map { text(of: $0).cure }
-            let cautions: [String] =
-                first.regressions + [order.deferral.map(deferral)].compactMap(\.self) + cautions(first, cure)
-            order.cautions = cautions
-            order.details = cautions + details(first, cure, isLate: due == 0)
-        case .nothingHelps(let obstacles, _):
-            order.outcome = .nothingHelps
-            order.summary = refusal(obstacles)
+        case .needed(let found): order(.needed, of: found)
+        case .later(let found): order(.later, of: found)
+        case .nothingHelps(let obstacles, _): order(.nothingHelps, summary: refusal(obstacles))
         case .unreadable:
-            order.outcome = .nothingHelps
-            order.summary = "No option could be checked, because --set can't resize this input."
-        case .nothingNeeded(let option?):
-            let smaller: CureText = text(of: option)
-            var cure = smaller.cure
-            cure.id = .smaller
-            cure.order = "go to \(smaller.cluster)"
-            order.smaller = cure
-            let margin = room(of: cure).map { ", with \($0)" } ?? ""
-            let when = demand.grows ? " for \(Phrase.months(period))" : ""
-            order.summary = sentences([
-                "Nothing to buy: the cluster is much larger than it needs to be.",
-                "\(smaller.cluster) would do\(when)\(margin).", cost(cure),
-            ])
-            order.details = [zone(smaller, cure), failover, workerSizes(smaller), "--patch lowers nothing."]
-                .compactMap(\.self)
+            order(.nothingHelps, summary: "No option could be checked, because --set can't resize this input.")
+        case .nothingNeeded(let option?): order(offering: text(of: option))
         case .nothingNeeded(nil), .noSizes:
-            order.summary = resyncRemedy ?? noOrder
-            if resyncRemedy != nil { order.outcome = .nothingHelps }
+            order(resyncRemedy == nil ? .nothingNeeded : .nothingHelps, summary: resyncRemedy ?? noOrder)
         }
-        if let resyncRemedy, !leadsWithRemedy { order.details.insert(resyncRemedy, at: 0) }
-        return order
+    }
+
+    private func order(_ outcome: CapacityOrder.Outcome, of found: Purchase.Order) -> CapacityOrder {
+        let first: CureText = text(of: found.options[0])
+        let cure: CapacityCure = first.cure
+        let steps: [CapacityOrder.Step] = found.schedule.enumerated().map { index, step in
+            scheduled(step, shortage: index == 0 ? earliestShortage : step.due)
+        }
+        let due: Double = steps[0].months
+        let delivery: String? = leadTime > 0 && due > 0 ? "That leaves \(leadTimeText) for the delivery." : nil
+        let free: CapacityCure? = found.deferral.map { text(of: $0).cure }
+        let cautions: [String] = first.regressions + [free.map(deferral)].compactMap(\.self) + cautions(first, cure)
+        return order(
+            outcome, summary: sentences(steps.map(instruction) + [delivery, duration(cure), cost(cure)]),
+            details: cautions + details(first, cure, isLate: due == 0), schedule: steps, deferral: free,
+            cautions: cautions)
+    }
+
+    private func order(offering smaller: CureText) -> CapacityOrder {
+        let cure: CapacityCure = smaller.smallerCluster
+        let margin = room(of: cure).map { ", with \($0)" } ?? ""
+        let when = demand.grows ? " for \(Phrase.months(period))" : ""
+        let summary: String = sentences([
+            "Nothing to buy: the cluster is much larger than it needs to be.",
+            "\(smaller.cluster) would do\(when)\(margin).", cost(cure),
+        ])
+        let details: [String?] = [zone(smaller, cure), failover, workerSizes(smaller), "--patch lowers nothing."]
+        return order(.nothingNeeded, summary: summary, details: details.compactMap(\.self), smaller: cure)
+    }
+
+    private func order(
+        _ outcome: CapacityOrder.Outcome, summary: String, details: [String] = [], smaller: CapacityCure? = nil,
+        schedule: [CapacityOrder.Step] = [], deferral: CapacityCure? = nil, cautions: [String] = []
+    ) -> CapacityOrder {
+        let due: Double? = schedule.first?.months
+        let remedy: [String] = leadsWithRemedy ? [] : [resyncRemedy].compactMap(\.self)
+        return CapacityOrder(
+            outcome: outcome, summary: summary, details: remedy + details,
+            months: due.map { ($0 * 10).rounded(.down) / 10 }, date: due.flatMap(date(in:))?.description,
+            headroom: purchase.order?.headroom ?? demand.headroom, leadTime: leadTime,
+            monthlyCostToday: today.cost?.rounded(decimals: 2), currency: demand.purchasing.prices.currency,
+            smaller: smaller, schedule: schedule, deferral: deferral, cautions: cautions)
     }
 
     /// There is no order, so the remedy for an endless resync is the summary.
@@ -169,7 +172,8 @@ struct OrderText {
 
     /// The second sentence of the headline, and the notes that explain the order.
     func brief(_ order: CapacityOrder) -> (sentence: String?, notes: [AnswerNote]) {
-        guard let steps = order.schedule, let found = purchase.order else {
+        let steps: [CapacityOrder.Step] = order.schedule
+        guard !steps.isEmpty, let found = purchase.order else {
             if case .nothingNeeded = purchase, isDecided, order.smaller == nil,
                 HistoryText(plan)?.nextStep(within: period) == nil
             {
@@ -272,7 +276,7 @@ struct OrderText {
             default: "Remove the cause, or split the workload."
             }
         let state = limit.name == .latency ? "is missed" : "stays over its limit"
-        return "No sizes help: even with more shards, the \(limit.subject) \(state). \(remedy)"
+        return "No sizes help: even with more shards, the \(limit.subject.text) \(state). \(remedy)"
     }
 
     // MARK: Details
@@ -367,18 +371,4 @@ struct OrderText {
         let current: String = memory.map { " (today \(KubernetesUnits.approximate($0)))" } ?? ""
         return "A worker's allocatable size\(current) is what its pods can use, so the machine must be larger."
     }
-}
-
-extension CivilDate {
-    private static let monthNames: [String] = [
-        "January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November",
-        "December",
-    ]
-
-    private var numbers: [Int] { description.split(separator: "-").compactMap { Int($0) } }
-
-    fileprivate var endOfPreviousMonth: CivilDate { CivilDate(days: days - numbers[2]) }
-
-    /// "March 2028"
-    var monthAndYear: String { "\(Self.monthNames[numbers[1] - 1]) \(numbers[0])" }
 }

@@ -1,14 +1,15 @@
 import Alternatives
 import Capacity
+import Documents
+import Indirection
 import RedisCluster
-import Results
 import SystemModel
 import Wording
 
 /// A sizing as rows of a result: names, units and reasons.
 struct SizeRows {
     let sizing: SizeTable
-    let model: CapacityModel
+    @Indirect private(set) var model: CapacityModel
 
     /// True if the servers run on plain hosts, without Kubernetes.
     private var isBare: Bool { model.site.isBare }

@@ -1,7 +1,8 @@
 import Capacity
-import Design
+import Documents
+import Indirection
 import RedisCluster
-import Results
+import Sizing
 import SystemModel
 import Wording
 
@@ -9,8 +10,8 @@ import Wording
 struct DesignText {
     let design: ClusterDesign
     /// The cluster that was read back from the design's files.
-    let model: SystemModel
-    let demand: Demand
+    @Indirect private(set) var model: SystemModel
+    @Indirect private(set) var demand: Demand
     /// The time for which it is sized.
     let months: Double?
 

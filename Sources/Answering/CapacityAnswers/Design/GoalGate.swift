@@ -1,9 +1,9 @@
 import Assessment
 import Availability
 import ClusterAnswers
-import Design
+import Documents
 import Requests
-import Results
+import Sizing
 import Statistics
 import Survival
 import SystemModel
@@ -13,7 +13,7 @@ import SystemModel
 /// A search first calls `screen`, a quick test, and then confirms a promising candidate with `prove`.
 struct GoalGate {
     struct Judgement {
-        let conditions: [OverviewResult.Condition]
+        let conditions: [GateCondition]
         /// Nil if every condition has passed.
         let shortfall: Shortfall?
         let seed: UInt64
@@ -116,10 +116,10 @@ struct GoalGate {
     }
 
     /// The first failed condition, or else the first undecided one, with the kind of cause that guides the search.
-    private static func shortfall(in conditions: [OverviewResult.Condition]) -> Shortfall? {
+    private static func shortfall(in conditions: [GateCondition]) -> Shortfall? {
         let unmet = conditions.first { $0.verdict == .failed } ?? conditions.first { $0.verdict == .undecided }
         guard let unmet else { return nil }
-        let missingEvidenceIDs = unmet.needs?.map(\.id) ?? []
+        let missingEvidenceIDs = unmet.needs.map(\.id)
         var cause = Shortfall.Cause.other
         if unmet.harm == Harm.tooSlow.rawValue || missingEvidenceIDs == [MissingEvidence.moreRuns.rawValue] {
             cause = .slowEvent

@@ -1,8 +1,6 @@
-import ClusterAnswers
-import Design
 import PatchFolders
 import Requests
-package import Results
+import Sizing
 import Wording
 
 extension GoalRequest {
@@ -18,40 +16,16 @@ extension GoalRequest {
 
 /// A result, and the files that `--patch` writes for it.
 package struct GoalOutput {
-    package var result: DesignResult
-    var files: [PatchFolder.File] = []
+    package let result: DesignResult
+    private(set) var files: [PatchFolder.File] = []
     /// Lines for standard error once the files are written.
-    package var instructions: [String] = []
-
-    init(_ gate: GoalGate) {
-        let header = ResultHeader(format: DesignResult.format, version: ResultHeader.currentVersion)
-        result = DesignResult(header: header, seed: gate.seed, goal: gate.gate.texts)
-    }
-
-    package var isInterrupted: Bool { result.interrupted == true }
-
-    package var hasFiles: Bool { !files.isEmpty }
+    package private(set) var instructions: [String] = []
 
     package func write(to folder: String) throws { try PatchFolder(path: folder).write(files) }
+}
 
-    mutating func accept(_ proof: GoalGate.Judgement) {
-        result.outcome = .met
-        result.proofSeed = proof.seed
-        result.gate = OverviewResult.Gate(passed: true, conditions: proof.conditions)
-    }
-
-    /// The design meets the goal's conditions, but it is unknown whether it holds its workload.
-    mutating func leaveUndecided(_ proof: GoalGate.Judgement, of cluster: String, found: String) {
-        result.outcome = .undecided
-        let condition = OverviewResult.Condition(
-            id: "full", cluster: cluster, verdict: .undecided, found: found, allowed: "nothing is full")
-        result.gate = OverviewResult.Gate(proof.conditions + [condition])
-    }
-
-    mutating func refuse(because obstacle: Rejection) {
-        result.outcome = obstacle.isUndecided ? .undecided : .unmet
-        result.obstacle = .init(obstacle)
-    }
+extension DesignResult.Outcome {
+    init(_ obstacle: Rejection) { self = obstacle.isUndecided ? .undecided : .unmet }
 }
 
 extension DesignResult.Rejection {

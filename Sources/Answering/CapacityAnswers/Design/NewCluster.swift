@@ -1,14 +1,13 @@
 import Assessment
 import Capacity
 import ClusterAnswers
-import Design
-import DesignFolders
+import Documents
 import HelmCharts
+import Indirection
 import ModelFile
 import PatchFolders
 import Patching
 import Requests
-import Results
 import Runbook
 import Scenarios
 import Settings
@@ -21,9 +20,9 @@ import Wording
 ///
 /// `DesignSearch` proposes designs from the cheapest up, and `FileEvaluator` tests them with the `GoalGate`.
 struct NewCluster {
-    private let request: GoalRequest
-    private let settings: DesignSettings
-    private let writer: DesignWriter
+    @Indirect private var request: GoalRequest
+    @Indirect private var settings: DesignSettings
+    @Indirect private var writer: DesignWriter
     private let goalGate: GoalGate
     /// The goal as the user gave it, without the limits of `withLimits`.
     private let statedGoal: GoalGate
@@ -83,24 +82,18 @@ struct NewCluster {
         ) { request.input.host.show(.step(1, of: 2, name: "latency of \($0) shards")) }
     }
 
-    /// A design for a measured workload is undecided if it may be too small, or if half of its shards may do.
-    private func addDoubts(about best: FileEvaluator.Proof, in space: DesignSpace, to answer: inout GoalOutput) throws {
+    /// The sentence that the design may be too small, or that half of its shards may do.
+    private func doubt(about best: FileEvaluator.Proof, in space: DesignSpace) throws -> String? {
         guard let model = CapacityModel(best.written.loaded.model)?.replacingDemand(by: demand),
             model.mayHaveUndecidedLimits
-        else { return }
+        else { return nil }
         let text = DoubtText(model, limits: CapacityVerdict(model, seed: goalGate.seed, effort: .quick).limits)
-        var doubt: String? = text.reason.map { "It may be too small: \($0)." }
-        if doubt == nil, let estimated = space.designs.map(\.layout.shards).min(), estimated >= 6,
+        if let reason = text.reason { return "It may be too small: \(reason)." }
+        guard let estimated = space.designs.map(\.layout.shards).min(), estimated >= 6,
             let fewest = try designs(for: model.favourableDemand).designs.map(\.layout.shards).min(),
             2 * fewest <= estimated
-        {
-            doubt = (["As few as \(fewest) shards may do"] + text.decidingSteps).joined(separator: ". ") + "."
-        }
-        guard let doubt else { return }
-        answer.result.answer += " \(doubt)"
-        guard demand.isMeasured else { return }
-        answer.leaveUndecided(
-            best.judgement, of: model.model.name, found: "the number of shards depends on an assumption")
+        else { return nil }
+        return (["As few as \(fewest) shards may do"] + text.decidingSteps).joined(separator: ". ") + "."
     }
 
     func answer() throws -> GoalOutput {
@@ -112,46 +105,56 @@ struct NewCluster {
         }
         var evaluator = FileEvaluator(writer: writer, gate: goalGate, goal: goal, host: request.input.host)
         var search = DesignSearch(space, goal: goal)
-        var answer = GoalOutput(statedGoal)
-        do { try search.run(judge: &evaluator) } catch is Interrupted { answer.result.interrupted = true }
-        answer.result.header.platform = .kubernetes
-        answer.result.rejected = search.rejections.filter { $0 != search.obstacle }.map { .init($0) }
-        answer.result.notes = [workloadNote] + assumptions.map { "Assumed: \($0.text)" }
-        if let best = evaluator.proofs.first {
-            describe(best, safer: evaluator.proofs.dropFirst().first, in: &answer)
-            try addDoubts(about: best, in: space, to: &answer)
-            if request.months ?? 0 > 0, !settings.inputs.demand.unknownGrowths.isEmpty {
-                answer.result.answer += " Whether it lasts is unknown: state the growth, as in --set growth=5%/month."
-                answer.leaveUndecided(
-                    best.judgement, of: best.written.loaded.model.name, found: "the growth is unknown")
-            }
-            if answer.isInterrupted { answer.result.notes.append("Interrupted during the search for a safer design.") }
-        } else if answer.isInterrupted {
-            describe(unproven: evaluator.screened, in: &answer)
+        var isInterrupted: Bool = false
+        do { try search.run(judge: &evaluator) } catch is Interrupted { isInterrupted = true }
+        let best: FileEvaluator.Proof? = evaluator.proofs.first
+        var found: Conclusion = Conclusion(outcome: .unmet, answer: "")
+        if let best {
+            found = try conclusion(best, safer: evaluator.proofs.dropFirst().first, in: space)
+        } else if isInterrupted {
+            found = conclusion(unproven: evaluator.screened)
         } else if let obstacle = search.obstacle {
-            answer.refuse(because: obstacle)
-            describe(obstacle, in: &answer.result)
+            found = conclusion(obstacle)
         }
-        if search.skipped > 0 {
-            let designs = Phrase.count(search.skipped, "design")
-            let verb = search.skipped == 1 ? "was" : "were"
-            let note: String =
-                "To save time, \(designs) that might also qualify \(verb) not simulated. "
-                + "Choose one with --set shards, replicas and workers."
-            answer.result.notes.append(note)
-            answer.result.brief?.append(AnswerNote(.but, note))
+        let skipped: [String] = search.skipped > 0 ? [Self.note(onSkipped: search.skipped)] : []
+        var notes: [String] = found.brief.isEmpty ? assumptions.map { "Assumed: \($0.text)" } : found.brief.map(\.text)
+        if let saferNote = found.saferNote { notes.append(saferNote) }
+        if isInterrupted, best != nil { notes.append("Interrupted during the search for a safer design.") }
+        let result: DesignResult = DesignResult(
+            header: ResultHeader(
+                format: DesignResult.format, version: ResultHeader.currentVersion, platform: .kubernetes),
+            seed: statedGoal.seed, proofSeed: best?.judgement.seed, goal: statedGoal.gate.texts, outcome: found.outcome,
+            interrupted: isInterrupted, answer: found.answer, designs: found.designs,
+            rejected: search.rejections.filter { $0 != search.obstacle }.map { .init($0) }, obstacle: found.obstacle,
+            gate: found.gate, notes: [workloadNote] + notes + skipped,
+            brief: found.brief.isEmpty ? [] : found.brief + skipped.notes(.but), next: best == nil ? nil : nextCommand,
+            patch: best == nil ? nil : request.patchFolder, provenance: provenance(best?.written))
+        guard let files = best?.written.files, let folder = request.patchFolder else {
+            return GoalOutput(result: result)
         }
-        answer.result.provenance = provenance(evaluator.proofs.first?.written)
-        return answer
+        return GoalOutput(result: result, files: files, instructions: instructions(for: files, in: folder))
     }
 
-    private func describe(_ obstacle: Rejection, in result: inout DesignResult) {
+    // MARK: The answer
+
+    /// The part of the result that depends on how the search has ended.
+    private struct Conclusion {
+        let outcome: DesignResult.Outcome
+        let answer: String
+        var designs: [DesignResult.Design] = []
+        var obstacle: DesignResult.Rejection?
+        var gate: GateResult?
+        var brief: [AnswerNote] = []
+        var saferNote: String?
+    }
+
+    private func conclusion(_ obstacle: Rejection) -> Conclusion {
         let stated: [String] = settings.fixed.keys
         var fixes: [String] = stated.isEmpty ? [] : ["leave out --set \(Phrase.list(stated, "or"))"]
         var reason: String = "With \(obstacle.subject), \(obstacle.reason)."
-        result.answer = "No design can handle the workload."
+        var answer: String = "No design can handle the workload."
         if let condition = obstacle.condition {
-            result.answer = "No candidate design \(obstacle.isUndecided ? "is known to meet" : "meets") \(condition)."
+            answer = "No candidate design \(obstacle.isUndecided ? "is known to meet" : "meets") \(condition)."
             reason = "Not \(obstacle.subject): \(obstacle.reason)."
             if !request.isDefault { fixes.append("relax --goal") }
         } else if demand.hotKey > 0 {
@@ -159,21 +162,16 @@ struct NewCluster {
         }
         if fixes.isEmpty { fixes = ["split the workload over several clusters"] }
         let fix: String = Phrase.sentence(fixes.joined(separator: ", or ").capitalizedFirst)
-        let brief: [AnswerNote] = [AnswerNote(.why, reason), AnswerNote(.fix, fix)] + assumptions
-        result.brief = brief
-        result.notes = [workloadNote] + brief.map(\.text)
+        return Conclusion(
+            outcome: .init(obstacle), answer: answer, obstacle: .init(obstacle),
+            brief: [AnswerNote(.why, reason), AnswerNote(.fix, fix)] + assumptions)
     }
 
-    // MARK: The answer
-
-    private func describe(_ best: FileEvaluator.Proof, safer: FileEvaluator.Proof?, in answer: inout GoalOutput) {
-        let design = best.design
-        answer.accept(best.judgement)
-        answer.result.designs = [.init(design, conditions: best.judgement.conditions, as: .cheapest)]
-        if let safer {
-            answer.result.designs.append(.init(safer.design, conditions: safer.judgement.conditions, as: .safer))
-        }
-        let text = DesignText(design: design, model: best.written.loaded.model, demand: demand, months: request.months)
+    private func conclusion(_ best: FileEvaluator.Proof, safer: FileEvaluator.Proof?, in space: DesignSpace) throws
+        -> Conclusion
+    {
+        let (design, model): (ClusterDesign, SystemModel) = (best.design, best.written.loaded.model)
+        let text = DesignText(design: design, model: model, demand: demand, months: request.months)
         var cautions: [String] = best.written.notes
         if goalGate.gate.isEmpty {
             cautions.append("No failure was simulated.")
@@ -181,44 +179,64 @@ struct NewCluster {
             let limits: String = goalGate.gate.texts.map { $0.contains(":") ? $0 : "\($0):45s" }.joined(separator: ",")
             cautions.append("A few runs can miss a slow failover: --goal \(limits) tests the p99.")
         }
-        let brief: [AnswerNote] = assumptions + text.notes + cautions.map { AnswerNote(.but, $0) }
-        answer.result.answer = text.headline
-        answer.result.brief = brief
-        answer.result.notes = [workloadNote] + brief.map(\.text)
-        if let saferDesign = safer?.design {
-            answer.result.notes.append(
-                "The next safer design \(Phrase.list(saferDesign.gains(over: design))). To get it, add "
-                    + DesignSettings.options(choosing: saferDesign.layout))
+        var answer: String = text.headline
+        // The design meets the goal's conditions, but it may be unknown whether it holds its workload.
+        var unknown: String?
+        if let doubt = try doubt(about: best, in: space) {
+            answer += " \(doubt)"
+            if demand.isMeasured { unknown = "the number of shards depends on an assumption" }
         }
-        guard let folder = request.patchFolder else {
-            var words: [String] = arguments
-            if goalGate.seed == 1 { words.replace(["--seed", "1"], with: [String]()) }
-            answer.result.next = CommandText.suggestion(
-                "capacity", words + ["--patch", "new"], request.input.overrides)
-            return
+        if request.months ?? 0 > 0, !settings.inputs.demand.unknownGrowths.isEmpty {
+            answer += " Whether it lasts is unknown: state the growth, as in --set growth=5%/month."
+            unknown = "the growth is unknown"
         }
-        answer.result.next = "rehearse apply \(Phrase.shellQuoted(folder))"
-        let checkArguments =
-            writer.form.arguments(reading: folder) + ["--policy", "\(folder)/\(Gate.policyName)", "--no-advice"]
-        answer.files = best.written.files
-        answer.instructions = [
-            "\(folder): \(answer.files.map(\.path).joined(separator: ", "))",
-            "To check the goal in CI: \(CommandText.of("overview", checkArguments, []))",
-            "To create the cluster: rehearse apply \(Phrase.shellQuoted(folder))",
-        ]
+        let undecided: [GateCondition] = [unknown].compactMap(\.self).map {
+            GateCondition(id: "full", cluster: model.name, verdict: .undecided, found: $0, allowed: "nothing is full")
+        }
+        var designs: [DesignResult.Design] = [.init(design, conditions: best.judgement.conditions, as: .cheapest)]
+        if let safer { designs.append(.init(safer.design, conditions: safer.judgement.conditions, as: .safer)) }
+        let saferNote: String? = safer.map {
+            "The next safer design \(Phrase.list($0.design.gains(over: design))). To get it, add "
+                + DesignSettings.options(choosing: $0.design.layout)
+        }
+        return Conclusion(
+            outcome: unknown == nil ? .met : .undecided, answer: answer, designs: designs,
+            gate: GateResult(passed: unknown == nil, conditions: best.judgement.conditions + undecided),
+            brief: assumptions + text.notes + cautions.notes(.but), saferNote: saferNote)
     }
 
     /// - Parameter design: the cheapest design that is not ruled out, if it has passed the quick test.
-    private func describe(unproven design: ClusterDesign?, in answer: inout GoalOutput) {
-        answer.result.outcome = .undecided
+    private func conclusion(unproven design: ClusterDesign?) -> Conclusion {
         guard let design else {
-            answer.result.answer = "Interrupted before any design passed."
-            return
+            return Conclusion(outcome: .undecided, answer: "Interrupted before any design passed.")
         }
-        answer.result.designs = [.init(design, conditions: [], as: .cheapest)]
-        answer.result.answer =
+        let answer: String =
             "Interrupted. The best design so far has \(design.layout.summary). It passed a quick test, but the whole "
             + "gate has not confirmed it."
+        return Conclusion(outcome: .undecided, answer: answer, designs: [.init(design, conditions: [], as: .cheapest)])
+    }
+
+    /// The command that writes the design's files, or that applies them once they are written.
+    private var nextCommand: String {
+        if let folder = request.patchFolder { return "rehearse apply \(Phrase.shellQuoted(folder))" }
+        var words: [String] = arguments
+        if goalGate.seed == 1 { words.replace(["--seed", "1"], with: [String]()) }
+        return CommandText.suggestion("capacity", words + ["--patch", "new"], request.input.overrides)
+    }
+
+    private func instructions(for files: [PatchFolder.File], in folder: String) -> [String] {
+        let checkArguments: [String] =
+            writer.form.arguments(reading: folder) + ["--policy", "\(folder)/\(Gate.policyName)", "--no-advice"]
+        return [
+            "\(folder): \(files.map(\.path).joined(separator: ", "))",
+            "To check the goal in CI: \(CommandText.of("overview", checkArguments, []))",
+            "To create the cluster: \(nextCommand)",
+        ]
+    }
+
+    private static func note(onSkipped count: Int) -> String {
+        "To save time, \(Phrase.count(count, "design")) that might also qualify \(count == 1 ? "was" : "were") not "
+            + "simulated. Choose one with --set shards, replicas and workers."
     }
 
     private var workloadNote: String {
@@ -295,93 +313,21 @@ struct NewCluster {
     }
 }
 
-/// Judges a design by writing its files and reading them back.
-private struct FileEvaluator: DesignEvaluator {
-    struct Proof {
-        let design: ClusterDesign
-        let written: DesignWriter.Written
-        let judgement: GoalGate.Judgement
-    }
-
-    let writer: DesignWriter
-    var gate: GoalGate
-    let goal: Goal
-    let host: any StudyHost
-    /// The designs that have passed: the cheapest, and then the safer one.
-    var proofs: [Proof] = []
-    /// The design that `prove` is judging. It stays set after an interruption, as the best design so far.
-    var screened: ClusterDesign?
-    /// The latest files, which the proof reuses after the quick test.
-    var lastWritten: (design: ClusterDesign, written: DesignWriter.Written)?
-
-    mutating func screen(_ design: ClusterDesign) throws -> Shortfall? {
-        if goal.isSpotChecked(design) { return nil }
-        let model = try files(of: design).loaded.model
-        return try Self.shortage(of: model, seed: gate.seed) ?? gate.screen(model)
-    }
-
-    /// The limit for which `capacity --fail-on full` would reject the files.
-    private static func shortage(of model: SystemModel, seed: UInt64) -> Shortfall? {
-        guard let capacity = CapacityModel(model) else { return nil }
-        // `DesignSpace` has judged the latency, on which the replicas have an effect only if they serve reads.
-        var exceeded: LimitUse? = capacity.limits(capacity.demand).first { $0.kind != .eviction && $0.ratio > 1 }
-        if exceeded == nil, capacity.demand.replicaReads > 0,
-            let first = CapacityVerdict(capacity, seed: seed, effort: .quick).limits.mostUrgent, first.isExceeded
-        {
-            exceeded = first.limit
-        }
-        return exceeded.map {
-            Shortfall(condition: "its workload", finding: $0.shortage, cause: .other, isUndecided: false)
-        }
-    }
-
-    mutating func prove(_ design: ClusterDesign) throws -> Shortfall? {
-        let written = try files(of: design)
-        if let shortage = Self.shortage(of: written.loaded.model, seed: gate.seed) { return shortage }
-        screened = design
-        let judgement: GoalGate.Judgement =
-            try goal.isSpotChecked(design)
-            ? gate.spotCheck(written.loaded.model, policy: written.policy)
-            : gate.prove(written.loaded.model, policy: written.policy)
-        if judgement.shortfall == nil { proofs.append(Proof(design: design, written: written, judgement: judgement)) }
-        screened = nil
-        return judgement.shortfall
-    }
-
-    private mutating func files(of design: ClusterDesign) throws -> DesignWriter.Written {
-        host.show(.step(2, of: 2, name: "\(design.layout.servers) pods on \(design.layout.workers) workers"))
-        if let lastWritten, lastWritten.design == design { return lastWritten.written }
-        let written = try writer.write(design)
-        lastWritten = (design, written)
-        return written
-    }
-}
-
 extension DesignResult.Design {
-    fileprivate init(_ design: ClusterDesign, conditions: [OverviewResult.Condition], as role: Role) {
+    fileprivate init(_ design: ClusterDesign, conditions: [GateCondition], as role: Role) {
         let layout = design.layout
         let sizes = design.sizes
-        self.init(role: role)
-        shards = layout.shards
-        replicasPerMaster = layout.replicas
-        workers = layout.workers
-        zones = layout.zones
-        nodeTimeoutMs = Int(design.nodeTimeout)
-        workerCores = Int(design.worker.cores.rounded(.up))
-        workerGiB = Int((design.worker.bytes / 0x1p30).rounded(.up))
-        workerCPU = design.worker.cpu
-        workerMemory = design.worker.memory
-        machineCores = design.worker.machine?.cores
-        machineGiB = design.worker.machine?.gibibytes
-        podsAfterDrain = design.movesPods ? design.maxPodsPerWorker : nil
-        memoryRequest = ClusterDesign.quantity(sizes.memoryRequest)
-        memoryLimit = ClusterDesign.quantity(sizes.memoryLimit)
-        maxmemory = ClusterDesign.quantity(design.maxMemory)
-        cpuRequest = design.cpu
-        volume = design.volume
-        hook = layout.replicas > 0
-        disruptionBudget = design.hasDisruptionBudget
-        failback = design.hasFailback
-        self.conditions = conditions
+        self.init(
+            role: role, shards: layout.shards, replicasPerMaster: layout.replicas, workers: layout.workers,
+            zones: layout.zones, nodeTimeoutMs: Int(design.nodeTimeout),
+            workerCores: Int(design.worker.cores.rounded(.up)),
+            workerGiB: Int((design.worker.bytes / 0x1p30).rounded(.up)), workerCPU: design.worker.cpu,
+            workerMemory: design.worker.memory, machineCores: design.worker.machine?.cores,
+            machineGiB: design.worker.machine?.gibibytes,
+            podsAfterDrain: design.movesPods ? design.maxPodsPerWorker : nil,
+            memoryRequest: ClusterDesign.quantity(sizes.memoryRequest),
+            memoryLimit: ClusterDesign.quantity(sizes.memoryLimit), maxmemory: ClusterDesign.quantity(design.maxMemory),
+            cpuRequest: design.cpu, volume: design.volume, hook: layout.replicas > 0,
+            disruptionBudget: design.hasDisruptionBudget, failback: design.hasFailback, conditions: conditions)
     }
 }

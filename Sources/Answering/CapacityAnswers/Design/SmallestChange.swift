@@ -1,14 +1,14 @@
 import Assessment
 import ClusterAnswers
-import Design
-import DesignFolders
+import Documents
 import HelmCharts
+import Indirection
 import ModelFile
 import ModelSources
 import PatchFolders
 import Planning
 import Requests
-import Results
+import Sizing
 import Survival
 import SystemModel
 import Wording
@@ -16,9 +16,9 @@ import Wording
 /// `capacity --goal` for an existing cluster. If the cluster misses the goal, the planner looks for changes. The
 /// changed cluster must then pass the goal's conditions with a seed that the planner did not use.
 struct SmallestChange {
-    private let request: GoalRequest
-    private let loaded: LoadedModel
-    private let envelope: ResultEnvelope
+    @Indirect private var request: GoalRequest
+    @Indirect private var loaded: LoadedModel
+    @Indirect private var envelope: ResultEnvelope
     private let gate: GoalGate
 
     private var input: ClusterInput { request.input }
@@ -29,56 +29,73 @@ struct SmallestChange {
                 "--goal on an existing cluster does not change sizes, so --in does not apply. Run capacity "
                     + "without --goal to get sizes, or without the model to design a new cluster")
         }
-        loaded = try request.input.loadForSimulation()
-        envelope = ResultEnvelope(
+        let loaded: LoadedModel = try request.input.loadForSimulation()
+        let envelope: ResultEnvelope = ResultEnvelope(
             "capacity", arguments: request.input.paths + request.arguments, loaded: loaded, scenario: nil,
             settings: request.input.overrides)
         var gate = gate
         gate.rolesCommand = envelope.header.roles?.command
         self.request = request
+        self.loaded = loaded
+        self.envelope = envelope
         self.gate = gate
     }
 
     func answer() throws -> GoalOutput {
-        var answer = GoalOutput(gate)
-        var gate = gate
         let model = loaded.model
-        answer.result.header = envelope.header
-        answer.result.header.format = DesignResult.format
-        answer.result.provenance = envelope.provenance
-        answer.result.notes = ["The goal does not cover sizes: run capacity without --goal to check them."]
-        let todaysJudgement = try gate.judge(model, by: gate.gate, seed: gate.seed)
-        guard let shortfall = todaysJudgement.shortfall else {
-            answer.accept(todaysJudgement)
-            answer.result.answer = "\(model.name) meets the goal as it is."
-            answer.result.notes += Self.roleDriftNotes(of: model)
-            return answer
+        let today: GoalGate.Judgement = try gate.judge(model, by: gate.gate, seed: gate.seed)
+        guard let shortfall = today.shortfall else {
+            let answer: String = "\(model.name) meets the goal as it is."
+            return GoalOutput(result: result(answer, today, notes: Self.roleDriftNotes(of: model)))
         }
+        let asItIs: Rejection = Rejection("as it is", shortfall)
         // No change can make up for missing input.
-        let lacksInput = shortfall.isUndecided && shortfall.cause == .other
-        var obstacle = Rejection("as it is", shortfall)
-        if !lacksInput, let report = try plan(for: model) {
-            guard let remainingShortfall = try prove(report, &gate, &answer) else {
-                // The plan meets the goal, and `prove` has added it to the answer.
-                answer.result.rejected = [.init(obstacle)] + Self.rejections(in: report)
-                return answer
-            }
-            // The plan was found, but misses the goal with the new seed.
-            let quotedTitles = report.plan.fixes.map { "\"\($0.title)\"" }
-            obstacle = Rejection("with " + quotedTitles.joined(separator: "; "), remainingShortfall)
-            answer.result.rejected = [.init(obstacle)]
-            answer.result.notes += report.summary.left.map { "\($0.finding.capitalizedFirst). \($0.reason)" }
+        if shortfall.isUndecided, shortfall.cause == .other {
+            let answer: String = "The input is not enough to decide \(shortfall.condition) for \(model.name)."
+            return GoalOutput(result: result(answer, today, obstacle: asItIs))
         }
-        answer.refuse(because: obstacle)
-        if lacksInput {
-            answer.result.answer = "The input is not enough to decide \(shortfall.condition) for \(model.name)."
-        } else {
-            answer.result.answer =
-                "No plan makes \(model.name) meet \(obstacle.condition ?? shortfall.condition). "
+        func refusal(_ obstacle: Rejection) -> String {
+            "No plan makes \(model.name) meet \(obstacle.condition ?? shortfall.condition). "
                 + "Leave out the model to design a new cluster."
         }
-        answer.result.gate = OverviewResult.Gate(passed: false, conditions: todaysJudgement.conditions)
-        return answer
+        guard let report = try plan(for: model) else {
+            return GoalOutput(result: result(refusal(asItIs), today, obstacle: asItIs))
+        }
+        let patch = report.patch(for: input).contents(of: request.patchFolder ?? "")
+        let files: [PatchFolder.File] = patch.files + [gate.gate.policyFile]
+        let patched: SystemModel = try read(with: files)
+        var gate: GoalGate = gate
+        let proof: GoalGate.Judgement = try gate.prove(patched)
+        if let remaining = proof.shortfall {
+            // The plan misses the goal with the new seed.
+            let quotedTitles: [String] = report.plan.fixes.map { "\"\($0.title)\"" }
+            let obstacle: Rejection = Rejection("with " + quotedTitles.joined(separator: "; "), remaining)
+            let left: [String] = report.summary.left.map { "\($0.finding.capitalizedFirst). \($0.reason)" }
+            return GoalOutput(
+                result: result(refusal(obstacle), today, rejected: [.init(obstacle)], obstacle: obstacle, notes: left))
+        }
+        let fixes: [ClusterOverview.Fix] = report.fixes
+        let benefits: [String] = fixes.map { "Change \($0.id): \($0.benefit ?? $0.title)" }
+        let met: DesignResult = result(
+            "\(model.name) meets the goal with \(Phrase.count(fixes.count, "change")).", proof, fixes: fixes,
+            rejected: [.init(asItIs)] + Self.rejections(in: report), notes: benefits + Self.roleDriftNotes(of: patched))
+        return GoalOutput(result: met, files: files, instructions: patch.summary)
+    }
+
+    /// - Parameter obstacle: nil if the goal is met.
+    private func result(
+        _ answer: String, _ judgement: GoalGate.Judgement, fixes: [ClusterOverview.Fix] = [],
+        rejected: [DesignResult.Rejection] = [], obstacle: Rejection? = nil, notes: [String] = []
+    ) -> DesignResult {
+        DesignResult(
+            header: envelope.header(format: DesignResult.format), seed: gate.seed,
+            proofSeed: obstacle == nil ? judgement.seed : nil, goal: gate.gate.texts,
+            outcome: obstacle.map { .init($0) } ?? .met, answer: answer,
+            changes: fixes.map { .init(title: $0.title, apply: $0.apply) }, rejected: rejected,
+            obstacle: obstacle.map { .init($0) },
+            gate: GateResult(passed: obstacle == nil, conditions: judgement.conditions),
+            notes: ["The goal does not cover sizes: run capacity without --goal to check them."] + notes,
+            patch: fixes.isEmpty ? nil : request.patchFolder, provenance: envelope.provenance)
     }
 
     /// The planner's steps towards the goal; nil if it finds none.
@@ -101,31 +118,15 @@ struct SmallestChange {
         }
     }
 
-    /// Writes the patch to a temporary folder, reads the cluster with it, and runs the gate with a new seed. If the
-    /// gate passes, this adds the plan to `answer` and returns nil. Otherwise it returns the unmet condition.
-    private func prove(_ report: PlanReport, _ gate: inout GoalGate, _ answer: inout GoalOutput) throws
-        -> Shortfall?
-    {
-        let patch = report.patch(for: input).contents(of: request.patchFolder ?? "")
-        let files = patch.files + [gate.gate.policyFile]
-        let patched = try PatchFolder.withTemporary(files) { folder in
+    /// Writes the patch's files to a temporary folder, and reads the cluster with them.
+    private func read(with files: [PatchFolder.File]) throws -> SystemModel {
+        try PatchFolder.withTemporary(files) { folder in
             var renderedCharts: [String: String] = [:]
             if let chart = input.chart, let values = files.first(where: { $0.path == PatchIndex.valuesName }) {
                 renderedCharts[chart.name] = try chart.render(extraValues: values.text)
             }
             return try input.replacing(paths: input.paths + [folder]).read(with: renderedCharts)
-        }
-        let proof = try gate.prove(patched.model)
-        guard proof.shortfall == nil else { return proof.shortfall }
-        answer.accept(proof)
-        answer.result.answer =
-            "\(loaded.model.name) meets the goal with \(Phrase.count(report.plan.steps.count, "change"))."
-        answer.result.changes = report.fixes.map { .init(title: $0.title, apply: $0.apply) }
-        answer.result.notes +=
-            report.fixes.map { "Change \($0.id): \($0.benefit ?? $0.title)" } + Self.roleDriftNotes(of: patched.model)
-        answer.files = files
-        answer.instructions = patch.summary
-        return nil
+        }.model
     }
 
     /// A warning that roles can drift, because the goal's events were simulated with today's roles only.

@@ -1,7 +1,8 @@
 import Availability
 import Capacity
+import Documents
+import Indirection
 import Requests
-import Results
 import Statistics
 import Studies
 import Survival
@@ -10,9 +11,9 @@ import Wording
 
 /// The gate condition for a target such as `availability:99.95%`.
 struct AvailabilityGate {
-    let state: ClusterState
+    @Indirect private(set) var state: ClusterState
     /// The simulated years; nil if the cluster is down or overloaded already, so that there is nothing to forecast.
-    let study: AvailabilityStudy?
+    @Indirect private(set) var study: AvailabilityStudy?
     let cluster: String
     let evidence: MissingEvidenceText
 
@@ -22,38 +23,33 @@ struct AvailabilityGate {
         return CurrentDowntime(state)?.clause ?? "the servers can't work as a cluster with these files"
     }
 
-    func condition(_ target: Double) -> OverviewResult.Condition {
-        var condition = OverviewResult.Condition(
-            id: AvailabilityTarget.id, cluster: cluster, verdict: .failed, found: Self.obstacle(state),
-            allowed: "at least \(YearFormat.target(target))")
-        guard let study else { return condition }
+    func condition(_ target: Double) -> GateCondition {
+        func condition(_ verdict: GateCondition.Outcome, _ found: String, needs: [EvidenceGap] = []) -> GateCondition {
+            GateCondition(
+                id: AvailabilityTarget.id, cluster: cluster, verdict: verdict, found: found,
+                allowed: "at least \(YearFormat.target(target))", needs: needs)
+        }
+        guard let study else { return condition(.failed, Self.obstacle(state)) }
         let range = study.availabilityRange
-        condition.found =
+        let found: String =
             "\(YearFormat.availability(range.value)) (\(YearFormat.availability(range.low)) to "
             + "\(YearFormat.availability(range.high)) at \(ratesText))"
-        func undecided(_ gaps: [EvidenceGap]) {
-            condition.verdict = .undecided
-            condition.needs = gaps
-            condition.found += "; unknown: \(gaps.map(\.text).joined(separator: "; "))"
-        }
+        let gaps: [EvidenceGap]
         switch study.verdict(for: target) {
-        case .met: condition.verdict = .passed
-        case .missed: break
-        case .lacksEvidence(let needs): undecided(needs.map(evidence.gap))
-        case .dependsOnZones: undecided([evidence.gap(.zones)])
+        case .met: return condition(.passed, found)
+        case .missed: return condition(.failed, found)
+        case .lacksEvidence(let needs): gaps = needs.map(evidence.gap)
+        case .dependsOnZones: gaps = [evidence.gap(.zones)]
         case .dependsOnRates(let cause):
             let setting = "--set environment.rates.\(cause.rawValue)=N/year"
-            let text = "your own rates, especially \(cause.rawValue)"
-            undecided([EvidenceGap(id: "rates", text: text, command: setting)])
+            gaps = [EvidenceGap(id: "rates", text: "your own rates, especially \(cause.rawValue)", command: setting)]
         case .tooClose:
             let text = "whether the mean is above or below the target"
-            undecided([
-                EvidenceGap(id: "moreYears", text: text, command: "rehearse availability CLUSTER --years 100000")
-            ])
+            gaps = [EvidenceGap(id: "moreYears", text: text, command: "rehearse availability CLUSTER --years 100000")]
         case .needsRepairs:
-            undecided([EvidenceGap(id: "repairs", text: "the time to restore lost keys and servers", command: nil)])
+            gaps = [EvidenceGap(id: "repairs", text: "the time to restore lost keys and servers", command: nil)]
         }
-        return condition
+        return condition(.undecided, "\(found); unknown: \(gaps.map(\.text).joined(separator: "; "))", needs: gaps)
     }
 
     private var ratesText: String {

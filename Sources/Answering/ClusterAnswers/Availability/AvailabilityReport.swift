@@ -1,8 +1,9 @@
 import Assessment
 import Availability
+import Documents
+import Indirection
 import ModelFile
 import Requests
-import Results
 import Statistics
 import Survival
 import SystemModel
@@ -12,8 +13,8 @@ import SystemModel
 /// The study has forecasts at the expected, low and high event rates. Figures use the expected rates, and their ranges
 /// show the effect of the others. Forecast times are in seconds.
 struct AvailabilityReport {
-    let study: AvailabilityStudy
-    let loaded: LoadedModel
+    @Indirect private(set) var study: AvailabilityStudy
+    @Indirect private(set) var loaded: LoadedModel
     let options: StudyOptions
     let arguments: [String]
     /// The required availability, as a fraction.
@@ -21,7 +22,7 @@ struct AvailabilityReport {
     /// The conditions of `--fail-on`.
     let gate: Gate
     let requirements: [RequirementResult]
-    var plan: PlanReport?
+    @Indirect var plan: PlanReport?
     /// The forecast after the plan's steps.
     var withFixes: YearForecast?
 
@@ -33,7 +34,7 @@ struct AvailabilityReport {
     /// False if the search for a plan was interrupted.
     var isComplete = true
 
-    var result: AvailabilityResult {
+    func result(patchFolder: String? = nil) -> AvailabilityResult {
         // The number of runs is part of the command only if the user gave one, because the default varies by event.
         let runs = options.hasRequestedRuns ? ["--runs", "\(options.runCount)"] : []
         let envelope = ResultEnvelope(
@@ -43,10 +44,9 @@ struct AvailabilityReport {
         let replay = RunReplay(options.input, seed: options.seed)
         let conditions = GateReport(state: state, cluster: loaded.model.name, evidence: evidence, replay: replay)
             .conditions(requirements, targets: gate.availabilityTargets, year: study)
-        var summary = options.summary(
-            loaded, answer: text.headline, notes: text.notes(evidence), isComplete: isComplete)
-        summary.replications = study.runs
-        var result = AvailabilityResult(
+        let summary = options.summary(
+            loaded, answer: text.headline, notes: text.notes(evidence), runs: study.runs, isComplete: isComplete)
+        return AvailabilityResult(
             header: envelope.header, study: summary, years: study.expected.years,
             exposure: .init(
                 worker: exposure(.loseWorker, \.workerExposure), zone: exposure(.loseZone, \.zoneExposure)),
@@ -57,11 +57,9 @@ struct AvailabilityReport {
             causes: causes, slo: objective(evidence), rates: rates, settings: text.settings,
             missing: evidence.joined(study.missingEvidence),
             safeLayout: state.layoutSafeUnderAllRoles.map { .init(places: $0.domains, serversEach: $0.serversEach) },
-            fixes: plan?.fixes ?? [], withFixes: improvement, typicalYear: timeline,
+            fixes: plan?.fixes ?? [], withFixes: improvement, plan: plan?.summary, typicalYear: timeline,
             gate: gate.isEmpty ? nil : .init(conditions),
-            provenance: envelope.provenance)
-        result.plan = plan?.summary
-        return result
+            patch: patchFolder, provenance: envelope.provenance)
     }
 
     private func range(_ figure: (YearForecast) -> Double) -> RateRange {
@@ -151,16 +149,12 @@ struct AvailabilityReport {
 }
 
 extension YearSummary {
-    init(_ forecast: YearForecast) {
+    init(_ forecast: YearForecast, of model: SystemModel? = nil) {
         self.init(
             workerExposure: forecast.workerExposure.value.rounded(decimals: 6),
             zoneExposure: forecast.zoneExposure?.value.rounded(decimals: 6),
-            downtimeMinutes: forecast.downtime.inMinutes.value.rounded(decimals: 4), years: forecast.years)
-    }
-
-    init(_ forecast: YearForecast, of model: SystemModel) {
-        self.init(forecast)
-        estimate = forecast.mainEstimate(in: model)
+            downtimeMinutes: forecast.downtime.inMinutes.value.rounded(decimals: 4), years: forecast.years,
+            estimate: model.flatMap { forecast.mainEstimate(in: $0) })
     }
 }
 

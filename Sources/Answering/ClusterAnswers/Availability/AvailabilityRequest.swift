@@ -1,9 +1,9 @@
 import Assessment
 import Availability
+package import Documents
 import ModelFile
 import Planning
 package import Requests
-package import Results
 import Survival
 import SystemModel
 
@@ -11,7 +11,7 @@ import SystemModel
 package struct AvailabilityRequest: Sendable {
     /// The cluster is down already, or can't form.
     package struct NoYear: Error {
-        package let condition: OverviewResult.Condition
+        package let condition: GateCondition
     }
 
     package var gate = Gate()
@@ -26,6 +26,8 @@ package struct AvailabilityRequest: Sendable {
     package var plan: PlanRequest?
     /// The options that affect the result, for the command that reproduces it.
     package var arguments: [String] = []
+    /// The folder of `--patch`.
+    package var patchFolder: String?
     private let options: StudyOptions
 
     package init(_ options: StudyOptions) { self.options = options }
@@ -53,7 +55,7 @@ package struct AvailabilityRequest: Sendable {
         // An interruption may also have cut short a year that the verdict on a target needs.
         report.isComplete = report.isComplete && !options.host.isInterrupted
         return Answer(
-            result: report.result,
+            result: report.result(patchFolder: patchFolder),
             patch: report.plan.map { PlannedPatch(fixes: $0.plan.fixes, reader: reader, input: options.input) },
             isComplete: report.isComplete)
     }
@@ -72,7 +74,7 @@ package struct AvailabilityRequest: Sendable {
                 study: try AvailabilityStudy(assessment, years: years), loaded: reader.loaded, options: options,
                 arguments: arguments, target: objective ?? gate.availabilityTargets.max(), gate: gate,
                 requirements: requirements)
-            let result = today.result
+            let result = today.result()
             options.host.pauseProgress { onToday(result) }
             return today
         } and: {

@@ -2,7 +2,8 @@ import Availability
 import ClusterModel
 import Dataset
 import DiscreteEvent
-import Results
+import Documents
+import Indirection
 import Statistics
 import Survival
 package import SystemModel
@@ -10,7 +11,7 @@ import Wording
 
 /// The sentences of `availability`.
 struct AvailabilityText {
-    let study: AvailabilityStudy
+    @Indirect private(set) var study: AvailabilityStudy
 
     private var state: ClusterState { study.state }
     private var operations: Operations { state.model.environment.operations }

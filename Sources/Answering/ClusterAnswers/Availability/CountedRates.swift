@@ -1,7 +1,7 @@
 import Availability
+import Documents
 import FoundationEssentials
 import OperatingSystem
-import Results
 package import SavedText
 import SystemModel
 import Wording

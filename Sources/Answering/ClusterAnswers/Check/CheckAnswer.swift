@@ -1,8 +1,8 @@
+package import Documents
 import Findings
 package import JSON
 package import ModelFile
 package import Requests
-package import Results
 package import SavedText
 import Scenarios
 import Survival
@@ -10,9 +10,9 @@ import SystemModel
 
 /// The findings of a model, and how it was read.
 package struct CheckAnswer {
-    package private(set) var result: CheckResult
+    package let result: CheckResult
     /// The conditions of `--fail-on`. Without that option, they are those of `--fail-on problem`.
-    package let conditions: [OverviewResult.Condition]
+    package let conditions: [GateCondition]
     private let loaded: LoadedModel
     private let report: CheckReport
     private let roles: RoleNotice
@@ -21,10 +21,10 @@ package struct CheckAnswer {
         self.loaded = loaded
         report = loaded.checkReport()
         roles = RoleNotice("check", loaded, arguments: input.arguments, settings: input.overrides)
-        result = CheckResult(report, roles: roles, command: input.command("check"))
         let evidence = MissingEvidenceText(state: ClusterState(loaded.model), rolesCommand: roles.source.command)
         conditions = (gate ?? .problem).conditions(of: report, evidence)
-        if gate != nil { result.gate = .init(conditions) }
+        result = CheckResult(
+            report, roles: roles, gate: gate == nil ? nil : GateResult(conditions), command: input.command("check"))
     }
 
     package var scenarioErrors: [Diagnostic] { report.scenarioErrors }

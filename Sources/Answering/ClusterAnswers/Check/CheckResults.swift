@@ -1,10 +1,10 @@
+import Documents
 import InputFields
 import ModelFile
-package import Results
 import SavedText
 
 extension CheckResult {
-    init(_ report: CheckReport, roles: RoleNotice, command: String) {
+    init(_ report: CheckReport, roles: RoleNotice, gate: GateResult?, command: String) {
         func lines(_ lines: [ModelStatement]) -> [Line] {
             lines.map { Line(subject: $0.subject, text: $0.text, place: $0.location?.description) }
         }
@@ -14,7 +14,7 @@ extension CheckResult {
             assumed: lines(report.assumed), guessed: lines(report.guessed),
             ignored: report.ignored.map { .init(field: $0.path, count: $0.count, first: $0.first.description) },
             scenarios: report.scenarios.map(\.inResults), scenarioErrors: report.scenarioErrors.map(\.description),
-            command: command)
+            command: command, gate: gate)
     }
 }
 

@@ -1,6 +1,6 @@
+import Documents
 import InputFields
 import ModelFile
-import Results
 import Survival
 import SystemModel
 
@@ -12,22 +12,22 @@ package enum FindingGate: String, CaseIterable, Sendable {
 
     /// A failed condition for each such finding, and an undecided one if the input may hide more. Otherwise one passed
     /// condition.
-    func conditions(of report: CheckReport, _ evidence: MissingEvidenceText) -> [OverviewResult.Condition] {
+    func conditions(of report: CheckReport, _ evidence: MissingEvidenceText) -> [GateCondition] {
         let failing: [Finding.Severity] = self == .problem ? [.problem] : [.problem, .warning]
         var conditions = report.findings.filter { failing.contains($0.severity) }.map { finding in
-            OverviewResult.Condition(
+            GateCondition(
                 id: finding.rule.id, cluster: report.model, verdict: .failed,
                 found: "\(finding.object): \(finding.sentence); \(finding.advice)", allowed: allowed)
         }
         let gaps = evidence.joined(Self.missingEvidence(in: evidence.state))
         if !gaps.isEmpty {
             conditions.append(
-                OverviewResult.Condition(
+                GateCondition(
                     id: "unknown", cluster: report.model, verdict: .undecided,
                     found: "the input does not show " + gaps.map(\.text).joined(separator: ", and "),
                     allowed: allowed, needs: gaps))
         }
-        let passed = OverviewResult.Condition(
+        let passed = GateCondition(
             id: rawValue, cluster: report.model, verdict: .passed, found: "none", allowed: allowed)
         return conditions.isEmpty ? [passed] : conditions
     }

@@ -1,7 +1,7 @@
+import Documents
 import InputFields
 import JSON
 import ModelFile
-import Results
 import SavedText
 import Wording
 

@@ -1,7 +1,7 @@
 package import Assessment
 import Clients
 import ClusterModel
-package import Results
+package import Documents
 import Statistics
 import Studies
 import Survival

@@ -1,7 +1,7 @@
 import Assessment
 import Clients
+import Documents
 import Requests
-import Results
 import Statistics
 import Studies
 import Survival
@@ -20,12 +20,12 @@ package struct ClientGate {
 
     /// Fails if a simulated library waits too long. Passes only if the input also shows all libraries in use.
     func condition(_ assessment: Assessment, _ evidence: MissingEvidenceText) throws(Interrupted)
-        -> OverviewResult.Condition
+        -> GateCondition
     {
         let state = assessment.state
         let libraries = LibrariesInUse(state.model, named: named)
-        func condition(_ verdict: OverviewResult.Condition.Outcome, _ found: String) -> OverviewResult.Condition {
-            OverviewResult.Condition(
+        func condition(_ verdict: GateCondition.Outcome, _ found: String) -> GateCondition {
+            GateCondition(
                 id: Gate.clientsID, cluster: state.model.name, verdict: verdict, found: found,
                 allowed: Phrase.setting(limit))
         }
@@ -50,7 +50,7 @@ package struct ClientGate {
         let unknownFacts = [doubt].compactMap(\.self) + gaps.map(\.text)
         guard unknownFacts.isEmpty else {
             var undecided = condition(.undecided, "unknown: \(unknownFacts.joined(separator: "; "))")
-            undecided.needs = gaps.isEmpty ? nil : gaps
+            undecided.needs = gaps
             return undecided
         }
         let eventCount = waits.count { $0.client == longest.client }

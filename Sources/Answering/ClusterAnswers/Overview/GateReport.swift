@@ -1,7 +1,8 @@
 package import Assessment
 package import Availability
 import ClusterModel
-package import Results
+package import Documents
+import Indirection
 import Statistics
 import Studies
 package import Survival
@@ -10,7 +11,7 @@ import Wording
 
 /// Describes the outcome of each condition of a gate (`--fail-on`), in the form that results list.
 package struct GateReport {
-    let state: ClusterState
+    @Indirect private(set) var state: ClusterState
     /// The cluster's name.
     let cluster: String
     let evidence: MissingEvidenceText
@@ -29,24 +30,24 @@ package struct GateReport {
     /// - Parameter year: the availability forecast; nil if there are no targets, or the cluster is down already.
     package func conditions(
         _ requirements: [RequirementResult], targets: [Double], year: AvailabilityStudy?
-    ) -> [OverviewResult.Condition] {
+    ) -> [GateCondition] {
         let availability = AvailabilityGate(state: state, study: year, cluster: cluster, evidence: evidence)
         return conditions(requirements) + targets.map(availability.condition)
     }
 
-    private func conditions(_ requirements: [RequirementResult]) -> [OverviewResult.Condition] {
+    private func conditions(_ requirements: [RequirementResult]) -> [GateCondition] {
         requirements.map { requirement in
-            let outcome: OverviewResult.Condition.Outcome =
+            let outcome: GateCondition.Outcome =
                 switch requirement.verdict {
                 case .survives: .passed
                 case .fails: .failed
                 case .undecided: .undecided
                 }
             let needs = requirement.verdict.needs.map(evidence.about(requirement.kind).gap)
-            var condition = OverviewResult.Condition(
+            var condition = GateCondition(
                 id: requirement.kind.rawValue, cluster: cluster, verdict: outcome, found: finding(requirement),
                 allowed: requirement.worst == nil ? "-" : Phrase.setting(requirement.limit),
-                harm: requirement.verdict.harm?.rawValue, needs: needs.isEmpty ? nil : needs,
+                harm: requirement.verdict.harm?.rawValue, needs: needs,
                 runs: requirement.worst?.runs.count)
             condition.slowRuns = slowRuns(of: requirement)
             return condition
@@ -54,14 +55,14 @@ package struct GateReport {
     }
 
     /// The slowest runs, if they are the reason why a condition does not pass.
-    private func slowRuns(of requirement: RequirementResult) -> [OverviewResult.SlowRun]? {
+    private func slowRuns(of requirement: RequirementResult) -> [SlowRun] {
         let areSlowRunsTheCause =
             requirement.verdict == .fails(.tooSlow) || requirement.verdict.needs.contains(.moreRuns)
-        guard areSlowRunsTheCause, !requirement.slowRuns.isEmpty else { return nil }
+        guard areSlowRunsTheCause else { return [] }
         return requirement.slowRuns.sorted { $0.downtime > $1.downtime }.prefix(Self.maxListedRuns).map { faultRun in
             let run = faultRun.outcome.runNumber
             let subject = state.subject(of: faultRun.fault)
-            return OverviewResult.SlowRun(
+            return SlowRun(
                 run: run, subject: subject, downtime: faultRun.downtime.inMilliseconds,
                 command: replay?.command(requirement.kind, subject: subject, run: run))
         }

@@ -1,6 +1,7 @@
 import Capacity
+package import Documents
+import Indirection
 import Kubernetes
-package import Results
 import SavedText
 package import Survival
 import SystemModel
@@ -11,7 +12,7 @@ import Wording
 /// Each `MissingEvidence` has up to three texts: the open question, the assumption that replaces the answer, and a
 /// shell command that gets the answer.
 package struct MissingEvidenceText {
-    let state: ClusterState
+    @Indirect private(set) var state: ClusterState
     /// The command that adds CLUSTER NODES; nil if the roles are known.
     let rolesCommand: String?
     /// The event that the text is about; nil for all.

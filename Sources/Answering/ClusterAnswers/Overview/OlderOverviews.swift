@@ -1,4 +1,4 @@
-package import Results
+import Documents
 import Survival
 
 /// Lets `diff` compare an overview with one that an earlier release has saved.

@@ -2,10 +2,11 @@ import Alternatives
 import Assessment
 import Capacity
 import ClusterModel
+import Documents
+import Indirection
 import ModelFile
 import Planning
 import RedisCluster
-import Results
 import Statistics
 package import Studies
 package import Survival
@@ -14,7 +15,7 @@ import Wording
 
 /// The sentences of an overview: its headline, and the consequence of each event.
 package struct OverviewHeadline {
-    let study: OverviewStudy
+    @Indirect private(set) var study: OverviewStudy
     /// The kinds of event that an interruption left unsimulated.
     let pending: [FaultKind]
 
@@ -272,5 +273,12 @@ package struct StandingProblem {
         self.effect = effect
         self.cause = cause
         self.source = source
+    }
+}
+
+extension Phrase {
+    /// The end of a headline that depends on an assumed number of workers; empty for nil.
+    package static func condition(assumedWorkers: Int?) -> String {
+        assumedWorkers.map { ", if you have \(count($0, "worker"))" } ?? ""
     }
 }

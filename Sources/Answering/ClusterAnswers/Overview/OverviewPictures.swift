@@ -1,7 +1,6 @@
 import Assessment
 import ClusterModel
-import Results
-import SceneCapture
+import Documents
 import Survival
 import SystemModel
 
@@ -19,8 +18,10 @@ extension ClusterOverview.Topology {
             let zone = zones.first { $0.workers.contains(worker.name) }
             return Worker(name: worker.name, zone: zone?.displayName, servers: worker.servers)
         }
-        self.init(observed: state.knowsPlacement, workers: workers)
-        nfs = state.model.nfsService.map { NFS(name: $0.name, redundant: $0.isRedundant, stated: $0.isStated) }
+        let nfs: NFS? = state.model.nfsService.map {
+            NFS(name: $0.name, redundant: $0.isRedundant, stated: $0.isStated)
+        }
+        self.init(observed: state.knowsPlacement, workers: workers, nfs: nfs)
     }
 }
 

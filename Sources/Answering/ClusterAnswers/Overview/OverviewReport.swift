@@ -2,12 +2,13 @@ import Assessment
 package import Availability
 package import Capacity
 import Dataset
+package import Documents
 package import Indirection
 import InputFields
 package import ModelFile
+import Planning
 import RedisCluster
 import Requests
-package import Results
 import Statistics
 package import Studies
 import Survival
@@ -22,11 +23,11 @@ import Wording
 /// reflects its downtime limit and role drift. A condition is the outcome of one part of `--fail-on`.
 package struct OverviewReport {
     @Indirect package private(set) var loaded: LoadedModel
-    package let envelope: ResultEnvelope
+    @Indirect package private(set) var envelope: ResultEnvelope
     /// Nil if no workload is given.
-    package let capacity: CapacityVerdict?
+    @Indirect package private(set) var capacity: CapacityVerdict?
     package var study: OverviewStudy
-    package var doubt: LimitDoubt?
+    @Indirect package var doubt: LimitDoubt?
     var imminent: HistoryOutlook.Doubt?
     /// The recovery of each client library after a master hangs.
     var applications: [ClusterOverview.Application] = []
@@ -34,7 +35,7 @@ package struct OverviewReport {
     var restartWaits: [ClientWait]?
     var restartWaitsAfterPlan: [ClientWait]?
     /// The result of `--fail-on clients:LIMIT`.
-    package var clientCondition: OverviewResult.Condition?
+    package var clientCondition: GateCondition?
     /// The results of the gate's (`--fail-on`) conditions on events.
     var requirements: [RequirementResult] = []
     package var year: YearForecast?
@@ -65,7 +66,7 @@ package struct OverviewReport {
     var asksAboutZones: Bool = false
     package var isComplete = false
 
-    var conditions: [OverviewResult.Condition] {
+    var conditions: [GateCondition] {
         GateReport(state: state, cluster: clusterName, evidence: evidence, replay: replay)
             .conditions(requirements, targets: availability.targets, year: availability.study)
             + [clientCondition].compactMap(\.self)
@@ -93,12 +94,14 @@ package struct OverviewReport {
     }
 
     private func growth(_ forecast: LimitForecast) -> ClusterOverview.Growth {
-        var growth = ClusterOverview.Growth(forecast)
-        if let doubt, doubt.names.contains(forecast.limit.name) { growth.undecided = doubt.reason }
-        if let imminent, imminent.limit.name == forecast.limit.name {
-            growth.months = imminent.months.finite(decimals: 2)
-        }
-        return growth
+        let name: LimitUse.Name = forecast.limit.name
+        var months: Double? = forecast.months?.finite(decimals: 1)
+        if let imminent, imminent.limit.name == name { months = imminent.months.finite(decimals: 2) }
+        return ClusterOverview.Growth(
+            what: forecast.limit.subject.text, noun: forecast.limit.subject.noun,
+            factor: forecast.factor.finite(decimals: 3), months: months,
+            resource: name.resource, enforced: forecast.limit.kind == .hard,
+            undecided: doubt?.names.contains(name) == true ? doubt?.reason : nil)
     }
 
     private var clusterName: String { model.name }
@@ -117,48 +120,50 @@ package struct OverviewReport {
         let verdictsByKind = verdictsByKind
         let losses = study.losses
         let needs = Set(study.events.flatMap(\.verdict.needs))
-        let gateNote = isGateOnly ? "; only the gate's events were simulated" : ""
-        var overview = ClusterOverview(
-            name: clusterName, headline: headline.text + gateNote,
-            platform: state.kubernetes == nil ? .processes : .kubernetes,
-            roles: envelope.header.roles ?? RoleSource(source: model.evidence.roles.source.rawValue),
-            counts: counts(verdictsByKind), masters: model.shape.masters, servers: model.shape.nodes,
-            machines: state.usableWorkers.count, events: study.events.map(event), fixes: plan?.fixes ?? [],
-            applications: applications,
-            growth: firstLimit, guesses: loaded.guessed.count,
-            complete: isComplete,
-            verdicts: verdictsByKind, workers: losses.losses.map(loss), zones: losses.domains.map(loss),
-            missing: evidence.joined(MissingEvidence.allCases.filter(needs.contains)), assumed: assumptions,
-            crashDowntime: crashDowntime, year: year.map { YearSummary($0, of: model) })
-        for (index, example) in examples.enumerated() { overview.events[index].example = example }
-        overview.problems = problems.isEmpty ? nil : problems.map { "\($0.object): \($0.headline)" }
-        overview.holds = LargestWorkloadText.line(for: model)
-        overview.slo = objective.map(judge)
-        overview.topology = ClusterOverview.Topology(state)
-        overview.emptyWorkers = state.emptyWorkers.isEmpty ? nil : state.emptyWorkers.count
-        overview.limits = limits.isEmpty ? nil : limits.nearest.map(growth)
-        let points = study.breakingPoints.map { EventLimit($0, in: model, events: study.events) }
-        overview.breakingPoints = points.isEmpty ? nil : points
-        overview.plan = plan?.summary
-        overview.restartWaits = restartWaits
-        overview.restartWaitsAfterPlan = restartWaitsAfterPlan
-        overview.connections = ClientForecasts(study.assessment).inUse
-        overview.cache = cacheNote
-        overview.acceptedLostKeys = acceptedLostKeys
-        // This must follow the assignments above, because it reads `slo` and `plan`.
-        if hasNothingToFix(overview) {
-            let slowInRestart = ClientWaitText.slow(restartWaits?.pairs ?? [], downtime: 0)
-            let clientsNeedFixes = applications.contains { $0.cure != nil } || !slowInRestart.isEmpty
-            let scope = clientsNeedFixes ? " on the servers" : ""
-            overview.headline = "nothing left to fix\(scope): \(overview.headline)"
-            overview.keepGreen = gateCommand
+        let counts: ClusterOverview.Counts = counts(verdictsByKind)
+        let slo: ClusterOverview.Objective? = objective.map(judge)
+        let summary: PlanSummary? = plan?.summary
+        let isGreen: Bool = hasNothingToFix(counts, slo: slo, summary: summary)
+        let events: [ClusterOverview.Event] = study.events.enumerated().map { index, simulated in
+            event(simulated, example: examples.dropFirst(index).first)
         }
+        let roles: RoleSource = envelope.header.roles ?? RoleSource(source: model.evidence.roles.source.rawValue)
+        let problems: [String] = problems.map { "\($0.object): \($0.headline)" }
+        let points: [EventLimit] = study.breakingPoints.map { EventLimit($0, in: model, events: study.events) }
+        let nearestLimits: [ClusterOverview.Growth]? = limits.isEmpty ? nil : limits.nearest.map(growth)
+        let keepGreen: String? = isGreen ? gateCommand : nil
+        let emptyWorkers: Int? = state.emptyWorkers.isEmpty ? nil : state.emptyWorkers.count
+        return ClusterOverview(
+            name: clusterName, headline: headlineText(hasNothingToFix: isGreen),
+            platform: state.kubernetes == nil ? .processes : .kubernetes, roles: roles, counts: counts,
+            masters: model.shape.masters, servers: model.shape.nodes, machines: state.usableWorkers.count,
+            events: events, fixes: plan?.fixes ?? [], applications: applications, growth: firstLimit,
+            guesses: loaded.guessed.count, complete: isComplete, verdicts: verdictsByKind,
+            workers: losses.losses.map(loss), zones: losses.domains.map(loss),
+            missing: evidence.joined(MissingEvidence.allCases.filter(needs.contains)), assumed: assumptions,
+            crashDowntime: crashDowntime, year: year.map { YearSummary($0, of: model) }, problems: problems,
+            holds: LargestWorkloadText.room(in: model), slo: slo, topology: ClusterOverview.Topology(state),
+            limits: nearestLimits, breakingPoints: points, plan: summary, cache: cacheNote,
+            acceptedLostKeys: acceptedLostKeys, keepGreen: keepGreen, next: keepGreen ?? nextCommand,
+            emptyWorkers: emptyWorkers, restartWaits: restartWaits, restartWaitsAfterPlan: restartWaitsAfterPlan,
+            connections: ClientForecasts(study.assessment).inUse)
+    }
+
+    private func headlineText(hasNothingToFix: Bool) -> String {
+        let text: String = headline.text + (isGateOnly ? "; only the gate's events were simulated" : "")
+        guard hasNothingToFix else { return text }
+        let slowInRestart = ClientWaitText.slow(restartWaits?.pairs ?? [], downtime: 0)
+        let clientsNeedFixes: Bool = applications.contains { $0.cure != nil } || !slowInRestart.isEmpty
+        return "nothing left to fix\(clientsNeedFixes ? " on the servers" : ""): \(text)"
+    }
+
+    /// The command that writes the plan, or else the one that asks about the worst event.
+    private var nextCommand: String? {
+        if plan?.isApplicable == true { return followUps?.plan }
         let worst: OverviewEvent? = study.events.first {
             [.down, .warn].contains($0.status) && accepted[$0.kind] == nil
         }
-        let closerLook: String? = (worst ?? study.events.first).flatMap { followUps?.whatIf($0.kind) }
-        overview.next = overview.keepGreen ?? (plan?.isApplicable == true ? followUps?.plan : closerLook)
-        return overview
+        return (worst ?? study.events.first).flatMap { followUps?.whatIf($0.kind) }
     }
 
     private var cacheNote: String? {
@@ -174,13 +179,13 @@ package struct OverviewReport {
     }
 
     /// Everything was simulated and decided, and neither the events, the input nor a goal asks for a change.
-    private func hasNothingToFix(_ overview: ClusterOverview) -> Bool {
+    private func hasNothingToFix(
+        _ counts: ClusterOverview.Counts, slo: ClusterOverview.Objective?, summary: PlanSummary?
+    ) -> Bool {
         let isDecided = !study.events.contains { $0.status == .unknown && accepted[$0.kind] == nil }
-        guard isComplete, isDecided, overview.counts.down + overview.counts.warn == 0, problems.isEmpty else {
-            return false
-        }
-        guard overview.fixes.isEmpty, overview.plan?.meetsGoal == true else { return false }
-        if let objective = overview.slo, objective.verdict != .passed { return false }
+        guard isComplete, isDecided, counts.down + counts.warn == 0, problems.isEmpty else { return false }
+        guard plan?.plan.steps.isEmpty == true, summary?.meetsGoal == true else { return false }
+        if let slo, slo.verdict != .passed { return false }
         guard conditions.allSatisfy({ $0.verdict == .passed }) else { return false }
         return CurrentDowntime(state) == nil && model.initialState.unownedSlots == 0
     }
@@ -197,7 +202,7 @@ package struct OverviewReport {
     }
 
     /// The user's reason if a risk is accepted. An outage that has already begun can't be accepted.
-    private func acceptance(of kind: FaultKind, _ status: ClusterOverview.Status?) -> String? {
+    private func acceptance(of kind: FaultKind, _ status: EventStatus?) -> String? {
         guard [.down, .warn, .unknown].contains(status) else { return nil }
         if state.isDownAlready || study.assessment.overload?.isCertain == true { return nil }
         return accepted[kind]
@@ -215,18 +220,17 @@ package struct OverviewReport {
     private func counts(_ verdictsByKind: [ClusterOverview.Kind]) -> ClusterOverview.Counts {
         // The capacity line counts unless it is OK.
         let capacity = firstLimit?.status ?? .unknown
-        var lines = study.events.map { (kind: $0.kind, status: ClusterOverview.Status($0.status)) }
+        var lines = study.events.map { (kind: $0.kind, status: EventStatus($0.status)) }
         for line in verdictsByKind {
             if let kind = FaultKind(rawValue: line.id), let status = line.status { lines.append((kind, status)) }
         }
         let unaccepted = lines.filter { acceptance(of: $0.kind, $0.status) == nil }.map(\.status)
         var statuses = unaccepted
         if capacity != .ok { statuses.append(capacity) }
-        func count(_ status: ClusterOverview.Status) -> Int { statuses.count { $0 == status } }
-        var counts = ClusterOverview.Counts(
-            down: count(.down), warn: count(.warn), close: count(.close), ok: count(.ok), unknown: count(.unknown))
-        counts.accepted = unaccepted.count < lines.count ? lines.count - unaccepted.count : nil
-        return counts
+        func count(_ status: EventStatus) -> Int { statuses.count { $0 == status } }
+        return ClusterOverview.Counts(
+            down: count(.down), warn: count(.warn), close: count(.close), ok: count(.ok), unknown: count(.unknown),
+            accepted: unaccepted.count < lines.count ? lines.count - unaccepted.count : nil)
     }
 
     /// The verdict on each kind of event that applies. Only those with a remark get a status and a line of their own.
@@ -234,57 +238,56 @@ package struct OverviewReport {
         FaultKind.allCases.filter { $0.applies(to: state) }.map { kind in
             let verdict = study.verdict(of: kind)
             let remark = headline.remark(on: kind)
-            var line = ClusterOverview.Kind(
+            let status: EventStatus? = remark == nil ? nil : status(ofRemarkOn: kind, verdict)
+            return ClusterOverview.Kind(
                 id: kind.rawValue, verdict: VerdictValue(verdict), simulated: study.results[kind] != nil,
-                remark: remark, status: remark == nil ? nil : status(ofRemarkOn: kind, verdict))
-            line.accepted = acceptance(of: kind, line.status)
-            return line
+                remark: remark, status: status, accepted: acceptance(of: kind, status))
         }
     }
 
-    private func status(ofRemarkOn kind: FaultKind, _ verdict: Verdict) -> ClusterOverview.Status {
+    private func status(ofRemarkOn kind: FaultKind, _ verdict: Verdict) -> EventStatus {
         guard let harm = verdict.harm else { return .unknown }
         return pending.contains(kind) && harm.stopsWrites ? .down : .warn
     }
 
     /// Converts a simulated event to its line in the result.
-    package func event(_ event: OverviewEvent) -> ClusterOverview.Event {
+    package func event(_ event: OverviewEvent, example: ClusterOverview.Example? = nil) -> ClusterOverview.Event {
         let result = event.result
         let aftermath = event.result.aftermath
         let fix: ClusterOverview.EventWithFix? = event.fix.map(eventWithFix)
         let diagnosis = Diagnosis(of: event, in: state)
-        var line = ClusterOverview.Event(
+        let status: EventStatus = EventStatus(event.status)
+        let onlyDrifts: Bool = if case .drifts? = event.problem() { true } else { false }
+        let lostShards: Int? = result.emptiedShards > 0 ? result.emptiedShards : nil
+        let lostWrites: Double? = result.lostWrites > 0 ? result.lostWrites : nil
+        return ClusterOverview.Event(
             id: event.kind.rawValue, words: event.phrase, subject: event.subjects.first, subjects: event.subjects,
-            alike: max(1, event.subjects.count), of: event.total, status: .init(event.status),
+            alike: max(1, event.subjects.count), of: event.total, status: status,
             verdict: VerdictValue(event.verdict), survived: ShareValue(aftermath.recovered),
             downtime: DurationSummary(result.downtime), ends: .init(event), limit: (event.limit / 1e6).rounded(),
             withoutReplica: ShareValue(aftermath.withoutReplica), withoutPod: ShareValue(aftermath.withoutPod),
-            withoutKeys: ShareValue(aftermath.withoutKeys),
+            withoutKeys: ShareValue(aftermath.withoutKeys), lostShards: lostShards, lostWrites: lostWrites,
+            onlyDrifts: onlyDrifts,
             dependsOnRoles: event.verdict.needs.contains { $0 == .roles || $0 == .replicaCount },
             then: event.rescue.map(OperatorAction.init), fix: fix, restoredAfter: result.restoredAfter?.inMilliseconds,
             notSimulated: event.notSimulated > 0 ? event.notSimulated : nil,
-            consequence: headline.consequence(of: event, diagnosis), drift: event.drift.map { RoleDrift($0, model) })
-        line.accepted = acceptance(of: event.kind, line.status)
-        line.diagnosis = diagnosis
-        if case .drifts? = event.problem() { line.onlyDrifts = true }
-        line.lostWrites = result.lostWrites > 0 ? result.lostWrites : nil
-        line.lostShards = result.emptiedShards > 0 ? result.emptiedShards : nil
-        return line
+            consequence: headline.consequence(of: event, diagnosis), diagnosis: diagnosis,
+            drift: event.drift.map { RoleDrift($0, model) }, example: example,
+            accepted: acceptance(of: event.kind, status))
     }
 
     /// The outcome of an event after the plan's step that fixes it.
     private func eventWithFix(_ fix: OverviewEvent.Fix) -> ClusterOverview.EventWithFix {
-        var after = ClusterOverview.EventWithFix(
-            step: fix.step, survived: ShareValue(fix.result.aftermath.recovered),
-            downtime: DurationSummary(fix.result.downtime))
-        after.status = ClusterOverview.Status(fix.status)
+        var remark: String?
         if let problem = fix.problem {
-            after.remark = DeficitText(state: state).consequence(problem)
+            remark = DeficitText(state: state).consequence(problem)
         } else if fix.isSlowByNature, fix.result.downtime.p50.value > study.assessment.defaultLimit(of: fix.result.kind)
         {
-            after.remark = "over the limit, but unavoidable: \(fix.result.kind.unavoidableDelay)"
+            remark = "over the limit, but unavoidable: \(fix.result.kind.unavoidableDelay)"
         }
-        return after
+        return ClusterOverview.EventWithFix(
+            step: fix.step, survived: ShareValue(fix.result.aftermath.recovered),
+            downtime: DurationSummary(fix.result.downtime), status: EventStatus(fix.status), remark: remark)
     }
 
     private func loss(_ loss: WorkerLosses.Loss) -> ClusterOverview.Loss {
@@ -334,7 +337,7 @@ package struct OverviewReport {
     }
 }
 
-extension ClusterOverview.Status {
+extension EventStatus {
     fileprivate init(_ status: OverviewEvent.Status) {
         switch status {
         case .down: self = .down
@@ -360,19 +363,12 @@ extension ClusterOverview.Event.Ending {
     }
 }
 
-extension ClusterOverview.Growth {
-    init(_ forecast: LimitForecast) {
-        self.init(
-            what: forecast.limit.subject, factor: forecast.factor.finite(decimals: 3),
-            months: forecast.months?.finite(decimals: 1), resource: Self.resource(ofLimit: forecast.limit.name),
-            enforced: forecast.limit.kind == .hard)
-    }
-
+extension LimitUse.Name {
     /// The label of `watch`'s metric. It names no server, so that a series survives changes of roles.
-    private static func resource(ofLimit id: LimitUse.Name) -> String {
+    fileprivate var resource: String {
         let byID: [LimitUse.Name: String] = [.thread: "thread", .resyncBuffer: "buffer", .storageBandwidth: "network"]
         let byGroup = ["memory": "memory", "storage": "disk", "cpu": "cpu", "network": "network"]
-        return byID[id] ?? byGroup[String(id.rawValue.prefix { $0 != "." })] ?? "other"
+        return byID[self] ?? byGroup[String(rawValue.prefix { $0 != "." })] ?? "other"
     }
 }
 

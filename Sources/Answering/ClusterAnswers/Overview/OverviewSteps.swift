@@ -1,11 +1,11 @@
 import Assessment
 import Availability
+import Documents
 import Findings
 import InputFields
 import ModelFile
 import Planning
 import Requests
-import Results
 import Studies
 import Survival
 import Synchronization

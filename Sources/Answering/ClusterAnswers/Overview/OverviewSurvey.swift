@@ -1,10 +1,10 @@
 import Assessment
 import Capacity
 import Dataset
+import Documents
 package import ModelFile
 import Planning
 package import Requests
-package import Results
 import Studies
 package import Survival
 import SystemModel

@@ -1,5 +1,5 @@
+import Documents
 import Kubernetes
-import Results
 import SystemModel
 import Wording
 

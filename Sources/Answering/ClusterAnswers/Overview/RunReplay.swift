@@ -1,7 +1,8 @@
 import Assessment
+import Documents
+import Indirection
 import ModelFile
 package import Requests
-package import Results
 import SavedText
 import Studies
 import Survival
@@ -9,7 +10,7 @@ import Wording
 
 /// The commands that show single runs of a gate or an overview step by step.
 package struct RunReplay: Sendable {
-    private let input: ClusterInput
+    @Indirect private var input: ClusterInput
     private let seed: Int
 
     init(_ input: ClusterInput, seed: Int) {

@@ -1,5 +1,5 @@
+package import Documents
 import Requests
-package import Results
 package import Studies
 
 /// The end of a result: the most helpful change, its figure before and after, and where to find more.

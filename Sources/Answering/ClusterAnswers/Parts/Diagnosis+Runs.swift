@@ -1,7 +1,7 @@
 import Assessment
 import Capacity
 import ClusterModel
-import Results
+import Documents
 package import Studies
 import Survival
 package import SystemModel

@@ -1,5 +1,5 @@
 package import Assessment
-import Results
+import Documents
 import Statistics
 import Survival
 package import SystemModel

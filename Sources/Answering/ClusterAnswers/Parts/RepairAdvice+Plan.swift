@@ -1,5 +1,5 @@
 import Assessment
-package import Results
+import Documents
 import Statistics
 package import Studies
 

@@ -1,7 +1,7 @@
+package import Documents
 package import InputFields
 package import ModelFile
 import Requests
-package import Results
 import Scenarios
 import SystemModel
 
@@ -22,18 +22,20 @@ package struct ResultEnvelope {
     let notModelled: [String]
     /// Sentences that describe how the simulator was validated.
     let evidence: [String]
-    /// Whether the servers' roles were observed or assumed; nil until `addDetails` is called.
-    private var roles: RoleSource?
+    /// Whether the servers' roles were observed or assumed; nil without a cluster.
+    private let roles: RoleSource?
     /// Pods, or processes on hosts.
-    private var platform: ResultHeader.Platform?
-    private var isPlacementAssumed = false
+    private let platform: ResultHeader.Platform?
+    private let isPlacementAssumed: Bool
     /// The unverified condition under which the advice was simulated.
-    private var advisedOnlyIf: String?
+    private let advisedOnlyIf: String?
 
-    /// - Parameter arguments: the arguments that affect the result, in a fixed order. `--set` options are appended.
+    /// - Parameters:
+    ///   - arguments: the arguments that affect the result, in a fixed order. `--set` options are appended.
+    ///   - loaded: the cluster whose platform, roles and placement the header describes.
     package init(
         _ name: String, arguments: [String], inputs: [InputFile], settings: [String], assumptions: [Assumption],
-        notModelled: [String] = SimulatorLimitations.notModelled, evidence: [String]
+        notModelled: [String] = SimulatorLimitations.notModelled, evidence: [String], loaded: LoadedModel? = nil
     ) {
         self.name = name
         command = CommandText.of(name, arguments, settings)
@@ -42,6 +44,11 @@ package struct ResultEnvelope {
         self.assumptions = assumptions
         self.notModelled = notModelled
         self.evidence = evidence
+        platform = loaded.map { $0.model.kubernetes == nil ? .processes : .kubernetes }
+        isPlacementAssumed = loaded?.isPlacementAssumed ?? false
+        let notice: RoleNotice? = loaded.map { RoleNotice(name, $0, arguments: arguments, settings: settings) }
+        roles = notice?.source
+        advisedOnlyIf = notice?.condition.forAdvice
     }
 
     /// The envelope for simulations of one model.
@@ -50,23 +57,15 @@ package struct ResultEnvelope {
     package init(_ name: String, arguments: [String], loaded: LoadedModel, scenario: String?, settings: [String]) {
         self.init(
             name, arguments: arguments, inputs: loaded.inputFiles(scenario: scenario), settings: settings,
-            assumptions: loaded.assumptions, evidence: SimulatorLimitations.evidence(for: loaded.model))
-        addDetails(of: loaded, arguments)
+            assumptions: loaded.assumptions, evidence: SimulatorLimitations.evidence(for: loaded.model), loaded: loaded)
     }
 
-    /// Records the platform, and the sources of the roles and of the placement.
-    package mutating func addDetails(of loaded: LoadedModel, _ arguments: [String]) {
-        platform = loaded.model.kubernetes == nil ? .processes : .kubernetes
-        isPlacementAssumed = loaded.isPlacementAssumed
-        let notice = RoleNotice(name, loaded, arguments: arguments, settings: settings)
-        roles = notice.source
-        advisedOnlyIf = notice.condition.forAdvice
-    }
+    package var header: ResultHeader { header(format: "rehearse.\(name)/v1") }
 
-    package var header: ResultHeader {
+    package func header(format: String) -> ResultHeader {
         ResultHeader(
-            format: "rehearse.\(name)/v1", version: ResultHeader.currentVersion, platform: platform, roles: roles,
-            placementAssumed: isPlacementAssumed ? true : nil)
+            format: format, version: ResultHeader.currentVersion, platform: platform, roles: roles,
+            placementAssumed: isPlacementAssumed)
     }
 
     package var provenance: ResultProvenance {
@@ -129,10 +128,12 @@ extension StudyOptions {
     }
 
     /// - Parameter notes: explanations of the study's terms and numbers.
-    func summary(_ loaded: LoadedModel, answer: String, notes: [String], isComplete: Bool) -> StudySummary {
+    func summary(_ loaded: LoadedModel, answer: String, notes: [String], runs: Int? = nil, isComplete: Bool)
+        -> StudySummary
+    {
         StudySummary(
             model: loaded.model.name, engine: loaded.model.engine.rawValue, seed: UInt64(seed),
-            replications: runCount, set: input.overrides, guesses: loaded.guessed.count, complete: isComplete,
+            replications: runs ?? runCount, set: input.overrides, guesses: loaded.guessed.count, complete: isComplete,
             answer: answer, notes: notes)
     }
 }

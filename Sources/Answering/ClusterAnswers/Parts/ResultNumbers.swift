@@ -1,5 +1,5 @@
 import Assessment
-import Results
+import Documents
 package import Statistics
 package import Studies
 
@@ -46,14 +46,6 @@ extension DurationSummary {
             intervals: Intervals(
                 p50: bounds(durations.p50), p90: bounds(durations.p90), p99: bounds(durations.p99),
                 mean: durations.mean.map(bounds)))
-    }
-}
-
-extension AftermathShares {
-    init(_ aftermath: Aftermath) {
-        self.init(
-            recovered: ShareValue(aftermath.recovered), withoutReplica: ShareValue(aftermath.withoutReplica),
-            withoutPod: ShareValue(aftermath.withoutPod), withoutKeys: ShareValue(aftermath.withoutKeys))
     }
 }
 

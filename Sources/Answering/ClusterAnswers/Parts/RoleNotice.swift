@@ -1,8 +1,9 @@
 import Assessment
+package import Documents
+import Indirection
 import Kubernetes
 package import ModelFile
 import Requests
-package import Results
 import Runbook
 import SavedText
 import Studies
@@ -13,8 +14,8 @@ import Wording
 /// Tells the user if the input does not show which servers are masters, and how to add the real roles. It is shown
 /// before every answer that depends on them.
 package struct RoleNotice {
-    private let loaded: LoadedModel
-    private let state: ClusterState
+    @Indirect private var loaded: LoadedModel
+    @Indirect private var state: ClusterState
     private let commandName: String
     /// The model's paths, followed by options.
     private let arguments: [String]
@@ -39,15 +40,12 @@ package struct RoleNotice {
     }
 
     package var source: RoleSource {
-        var source = RoleSource(
-            source: loaded.model.evidence.roles.source.rawValue, outage: CurrentDowntime(state)?.sentence)
-        guard needsNotice else { return source }
-        source.notice = notice
-        source.survivedOnlyIf = Nullable(condition.sentence)
-        source.command = command
-        source.query = query
-        source.replicas = loaded.model.evidence.roles.knowsReplicas ? nil : "assumed"
-        return source
+        let roles = loaded.model.evidence.roles
+        let outage: String? = CurrentDowntime(state)?.sentence
+        guard needsNotice else { return RoleSource(source: roles.source.rawValue, outage: outage) }
+        return RoleSource(
+            source: roles.source.rawValue, outage: outage, notice: notice, survivedOnlyIf: Nullable(condition.sentence),
+            command: command, replicas: roles.knowsReplicas ? nil : "assumed", query: query)
     }
 
     var condition: RoleCondition { RoleCondition(state) }
@@ -113,7 +111,7 @@ package struct RoleNotice {
 
 /// The condition for surviving a worker's loss while the roles are unknown and the placement is known.
 struct RoleCondition {
-    private let state: ClusterState
+    @Indirect private var state: ClusterState
 
     init(_ state: ClusterState) { self.state = state }
 

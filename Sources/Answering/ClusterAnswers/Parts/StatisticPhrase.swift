@@ -1,6 +1,6 @@
+package import Documents
 package import JSON
 import Quantities
-package import Results
 package import Statistics
 
 extension Estimate {

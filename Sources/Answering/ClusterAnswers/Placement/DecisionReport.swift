@@ -1,5 +1,5 @@
+import Documents
 import Kubernetes
-import Results
 
 /// Which scheduler was used, and why.
 struct SchedulerRules {

@@ -1,9 +1,9 @@
+import Documents
 package import Kubernetes
 import Manifests
 import ModelFile
 import Randomness
 package import Requests
-package import Results
 import SavedText
 import SystemModel
 

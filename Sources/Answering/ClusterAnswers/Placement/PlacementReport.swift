@@ -1,6 +1,6 @@
+import Documents
 import Kubernetes
 import ModelFile
-import Results
 import Statistics
 import Studies
 import Survival
@@ -218,7 +218,7 @@ struct PlacementReport {
             seed: distribution.isExact ? nil : UInt64(seed), probabilities: OrderedMap(probabilities), zones: zones,
             placements: distribution.outcomes.indices.map(placement), pods: hasUsualNames ? nil : roster.names,
             controller: controller == .statefulSet ? nil : controller.rawValue.lowercased(),
-            pending: pendingReasons.isEmpty ? nil : pendingReasons, provenance: envelope.provenance)
+            pending: pendingReasons, provenance: envelope.provenance)
     }
 
     /// The confidence interval of a probability that was estimated by sampling; nil if the distribution is exact.
@@ -232,7 +232,7 @@ struct PlacementReport {
         let absent = outcome.assignment.indices.filter { outcome.assignment[$0] == .notCreated }
         return PlaceResult.Outcome(
             nodes: outcome.assignment.map(\.node), probability: probability(outcome.probability, outcome.fraction),
-            notCreated: absent.isEmpty ? nil : absent)
+            notCreated: absent)
     }
 
     /// The pods' placement according to the files; nil if they don't show it.

@@ -1,4 +1,4 @@
-import Results
+import Documents
 package import SystemModel
 
 extension ServerPlacement {

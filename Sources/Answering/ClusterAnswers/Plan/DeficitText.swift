@@ -1,13 +1,14 @@
+import Documents
+import Indirection
 package import Planning
 import Requests
-import Results
 import Studies
 package import Survival
 import Wording
 
 /// Describes the ways in which a cluster misses a goal, as clauses.
 package struct DeficitText {
-    let state: ClusterState
+    @Indirect private(set) var state: ClusterState
 
     package init(state: ClusterState) {
         self.state = state
@@ -62,7 +63,7 @@ extension Deficit {
 
     var isOfCapacity: Bool { if case .event(_, let problem) = self { problem.isOfCapacity } else { false } }
 
-    var status: ClusterOverview.Status {
+    var status: EventStatus {
         switch self {
         case .event(_, .ifFull), .event(_, .mayNotFit): .unknown
         case .event(_, let problem): problem.isDown ? .down : .warn

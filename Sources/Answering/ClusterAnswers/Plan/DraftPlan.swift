@@ -1,13 +1,13 @@
 package import Alternatives
 import Dataset
-import FieldChanges
+import Findings
 import HelmCharts
 import Manifests
 import ModelFile
 import ModelSources
+package import PatchFolders
 import Patching
 package import Requests
-package import SafeChanges
 import SavedText
 import SystemModel
 

@@ -1,6 +1,7 @@
 import Assessment
 import Capacity
 import Dataset
+import Documents
 import Findings
 import HelmCharts
 import InputFields
@@ -11,11 +12,9 @@ import PatchFolders
 import Patching
 package import Planning
 import Requests
-package import Results
 import RolloutSimulation
 import Rollouts
 import Runbook
-import SafeChanges
 import Scenarios
 import Sizing
 package import SystemModel

@@ -1,13 +1,14 @@
 import Alternatives
 package import Capacity
+import Documents
+import Indirection
 import Kubernetes
 import ModelFile
+import PatchFolders
 import Patching
 package import Requests
-import Results
 package import Rollouts
 import Runbook
-import SafeChanges
 import SavedText
 package import Sizing
 package import SystemModel
@@ -16,7 +17,7 @@ import Wording
 /// The plan of `capacity --patch` for an order with other shards or workers. It is that of `what-if --patch`, after a
 /// wait for the new hardware.
 package struct OrderPlan {
-    private let option: SizeOption
+    @Indirect private var option: SizeOption
     private let today: CapacityModel
     private let options: StudyOptions
 

@@ -1,11 +1,12 @@
 package import Assessment
 import Availability
 import Capacity
+import Documents
+package import Indirection
 import PatchFolders
 package import Planning
 import RedisCluster
 package import Requests
-package import Results
 import Rollouts
 import Runbook
 import Statistics
@@ -19,8 +20,8 @@ import Wording
 /// `fixes` describes the steps, and `summary` everything else. A deficit is a way in which a cluster misses the plan's
 /// goal, and a leftover is a deficit that remains after the plan. A forced step is one that the user asked for.
 package struct PlanReport {
-    package let plan: Plan
-    package let today: Assessment
+    @Indirect package private(set) var plan: Plan
+    @Indirect package private(set) var today: Assessment
     let reader: FilePatchReader
     /// The conditions of `--goal`.
     let conditions: [String]
@@ -94,18 +95,15 @@ package struct PlanReport {
                 caveats.append("Run its commands before any pod restarts.")
             }
             let regression = index == lastForcedIndex ? plan.tradeOff.map(deficitText.clause) : nil
-            var fix = ClusterOverview.Fix(
+            // A saving that several steps achieve together is shown with the last of them.
+            let saving: ClusterOverview.Saving? = savings.first { $0.steps.last == index + 1 }.map {
+                .init(minutesPerYear: ($0.seconds / 60).rounded(decimals: 4), steps: $0.steps)
+            }
+            return ClusterOverview.Fix(
                 id: index + 1, title: step.fix.title, price: regression ?? tradeOff(of: step.fix),
                 condition: caveats.isEmpty ? nil : caveats.joined(separator: " "),
-                apply: reader.instructions(for: step.fix))
-            fix.key = step.fix.kind.traits.id
-            fix.brief = step.fix.brief
-            fix.benefit = benefit(of: step)
-            // A saving that several steps achieve together is shown with the last of them.
-            if let saving = savings.first(where: { $0.steps.last == fix.id }) {
-                fix.saves = .init(minutesPerYear: (saving.seconds / 60).rounded(decimals: 4), steps: saving.steps)
-            }
-            return fix
+                apply: reader.instructions(for: step.fix), saves: saving, key: step.fix.kind.traits.id,
+                brief: step.fix.brief, benefit: benefit(of: step))
         }
     }
 
@@ -127,24 +125,43 @@ package struct PlanReport {
     }
 
     package var summary: PlanSummary {
-        var summary = PlanSummary()
-        summary.goal = conditions
-        summary.left =
+        let left: [PlanSummary.Leftover] =
             capacityLeftovers + plan.left.filter { !$0.deficit.isOfCapacity }.map(leftover) + singleDomainLeftovers
-        summary.meetsGoal = summary.left.isEmpty
-        summary.notes = plan.inapplicable.map {
+        let hasSteps: Bool = !plan.steps.isEmpty
+        let rollout: FixRollout? = hasSteps ? FixRollout(plan.fixes, of: reader.loaded) : nil
+        let rolloutText: String? = rollout?.sentence(
+            cost: rolloutCost, restartDowntime: today.knownResults(of: .rollingRestart).worst?.downtime.p50.value)
+        let cost: RolloutCost? = hasSteps && rolloutCost?.failure == nil ? rolloutCost : nil
+        return PlanSummary(
+            goal: conditions, meetsGoal: left.isEmpty, year: hasSteps ? yearAfter.map { YearSummary($0) } : nil,
+            left: left, withoutNewWorkers: hasSteps ? plan.withoutNewWorkers.map(sentenceWithoutNewWorkers) : nil,
+            safer: plan.safer.map(offer), offers: plan.offers.map(offer), rollout: rolloutText,
+            rolloutSeconds: cost?.seconds, rolloutDowntimeSeconds: cost?.downtime,
+            rolloutClients: cost?.clients?.map { ClientWait(client: $0.client, seconds: $0.seconds) },
+            notes: notes(beside: left), cautions: rollout.map(cautions) ?? [])
+    }
+
+    private func notes(beside leftovers: [PlanSummary.Leftover]) -> [String] {
+        var notes: [String] = plan.inapplicable.map {
             "--with \($0.kind.traits.id) does not apply: \($0.obstacle.reason)."
         }
         // A screen gives the reasons of the worst leftovers only.
-        let worstStatus = (summary.left.first { $0.status == .down } ?? summary.left.first)?.status
+        let worstStatus = (leftovers.first { $0.status == .down } ?? leftovers.first)?.status
         let namesWithheldSteps: Bool = plan.left.contains { left in
             if case .withheld = left.cause { left.deficit.status == worstStatus } else { false }
         }
-        if !namesWithheldSteps, let withheldSteps { summary.notes.append(withheldSteps) }
-        summary.offers = plan.offers.map(offer)
-        summary.safer = plan.safer.map(offer)
-        guard !plan.steps.isEmpty else { return summary }
-        let rollout = FixRollout(plan.fixes, of: reader.loaded)
+        if !namesWithheldSteps, let withheldSteps { notes.append(withheldSteps) }
+        guard !plan.steps.isEmpty else { return notes }
+        if state.model.defect != nil { notes.append("Run Rehearse again after that, for the rest of the plan.") }
+        if let shortcut = plan.commandsFirst {
+            notes.append(
+                "Until the new workers are there, commands alone make the loss of a worker safe: "
+                    + "\(shortcut.map(\.title).joined(separator: "; ")). To get them: --goal lose-worker")
+        }
+        return notes
+    }
+
+    private func cautions(of rollout: FixRollout) -> [String] {
         var cautions: [String] = [rollout.scriptRepair].compactMap(\.self)
         cautions += plan.trades.map { "Trade-off: \(deficitText.clause($0))." }
         cautions += plan.fixes.filter { $0.layout != nil && $0.kind != .safeRoles }.compactMap { fix in
@@ -166,25 +183,7 @@ package struct PlanReport {
             let clause = deficitText.clause(.event(event.kind, .drifts(drift.kind)))
             cautions.append("Still WARN: \(clause). To plan for that too, leave out --goal.")
         }
-        summary.cautions = cautions.isEmpty ? nil : cautions
-        if state.model.defect != nil {
-            summary.notes.append("Run Rehearse again after that, for the rest of the plan.")
-        }
-        if let shortcut = plan.commandsFirst {
-            summary.notes.append(
-                "Until the new workers are there, commands alone make the loss of a worker safe: "
-                    + "\(shortcut.map(\.title).joined(separator: "; ")). To get them: --goal lose-worker")
-        }
-        summary.year = yearAfter.map(YearSummary.init)
-        summary.withoutNewWorkers = plan.withoutNewWorkers.map(sentenceWithoutNewWorkers)
-        let restartDowntime = today.knownResults(of: .rollingRestart).worst?.downtime.p50.value
-        summary.rollout = rollout.sentence(cost: rolloutCost, restartDowntime: restartDowntime)
-        if let rolloutCost, rolloutCost.failure == nil {
-            summary.rolloutSeconds = rolloutCost.seconds
-            summary.rolloutDowntimeSeconds = rolloutCost.downtime
-            summary.rolloutClients = rolloutCost.clients?.map { ClientWait(client: $0.client, seconds: $0.seconds) }
-        }
-        return summary
+        return cautions
     }
 
     // MARK: Unmet conditions
@@ -296,7 +295,7 @@ package struct PlanReport {
     /// - Parameter misses: the deficits of the best plan on today's workers.
     private func sentenceWithoutNewWorkers(_ misses: [Deficit]) -> String {
         let extraDeficits = misses.filter { miss in !plan.left.contains { $0.deficit.id == miss.id } }
-        let parts = [ClusterOverview.Status.down, .warn, .unknown].compactMap { status -> String? in
+        let parts = [EventStatus.down, .warn, .unknown].compactMap { status -> String? in
             let ids = extraDeficits.filter { $0.status == status }.map(\.id)
             return ids.isEmpty ? nil : "\(Phrase.list(ids)) \(status.rawValue.uppercased())"
         }
@@ -326,38 +325,5 @@ package struct PlanReport {
             default: "It shortens the time with a single point of failure."
             }
         return .init(key: fix.kind.traits.id, title: fix.title, effect: effect)
-    }
-}
-
-extension BestChange {
-    /// The steps of a plan as one change, for a command that asks about one event.
-    init(_ plan: Plan, measure: Measure, _ reader: FilePatchReader) {
-        let titles = plan.fixes.enumerated().map { index, fix in
-            index == 0 ? fix.title : fix.title.lowercasedFirst
-        }
-        let isSingleSimpleFix = plan.fixes.count == 1 && plan.fixes[0].layout == nil
-        self.init(
-            title: titles.joined(separator: "; "), measure: measure, apply: plan.fixes.flatMap(reader.instructions),
-            command: isSingleSimpleFix ? nil : "advise")
-    }
-
-    /// The plan as one change, measured by the first event whose downtime it shortens, or else by the first event that
-    /// can be compared. Nil if the plan has no steps or no event can be compared.
-    ///
-    /// - Parameter events: today's results, each with the words that name it in the measure.
-    init?(_ plan: Plan, downtimeOf events: [(result: FaultResult, name: String)], _ reader: FilePatchReader) {
-        let measures = events.compactMap { today, name -> Measure? in
-            guard let after = plan.events.first(where: { $0.kind == today.kind })?.result else { return nil }
-            guard !today.hangs, !after.hangs else { return nil }
-            // The order of evictions decides a drain's downtime, so its median may show nothing.
-            let label = today.kind.evictsPods ? "p90" : "p50"
-            let quantile = today.kind.evictsPods ? \Durations.p90 : \Durations.p50
-            return Measure(
-                name: "some slot takes no writes\(name), \(label)", unit: .duration,
-                before: today.downtime[keyPath: quantile], after: after.downtime[keyPath: quantile])
-        }
-        guard !plan.steps.isEmpty, let measure = measures.first(where: { $0.effect == .better }) ?? measures.first
-        else { return nil }
-        self.init(plan, measure: measure, reader)
     }
 }

@@ -7,9 +7,7 @@ import Patching
 package import Planning
 package import Requests
 import Rollouts
-import SafeChanges
 import SavedText
-import Settings
 import SystemModel
 import Wording
 
@@ -29,7 +27,7 @@ package struct PlannedPatch {
 
     let fixes: [Proposal]
     @Indirect private(set) var reader: FilePatchReader
-    let input: ClusterInput
+    @Indirect private(set) var input: ClusterInput
     var preview: Preview
     /// The reason for each fix, if a planner has chosen them.
     var benefits: [String]
@@ -57,12 +55,6 @@ package struct PlannedPatch {
 
     /// Writes the whole patch or nothing, and returns the lines that describe it.
     package func write(to folder: String) throws -> [String] {
-        let overridesWorkers = input.overrides.contains { Override($0, log: DiagnosticLog())?.reach == .workers }
-        guard !overridesWorkers else {
-            throw UsageError(
-                "--patch writes nothing with cluster.workers, because the plan would not fit the real cluster: "
-                    + "change the workers first, and save a new dump")
-        }
         guard try input.draft()?.changesObjects != true else {
             throw UsageError(
                 "--patch writes nothing, because --set changes the objects or the workers, and the plan would not "

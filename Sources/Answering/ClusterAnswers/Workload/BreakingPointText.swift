@@ -1,7 +1,7 @@
 package import Assessment
 import Capacity
 import ClusterModel
-import Results
+import Documents
 import Statistics
 package import Studies
 import Survival
@@ -47,17 +47,17 @@ extension EventLimit {
         let isSizeKnown = model.workload?.isSizeKnown == true
         // Rounding down never overstates the workload that is survived.
         let factor: Double = (point.factor * 1000).rounded(.down) / 1000
+        var diagnosis: Diagnosis?
+        if case .run(let run, let loaded) = point.cause {
+            diagnosis = Diagnosis(EventDiagnosis(of: run, in: loaded), loaded)
+        }
+        let isOverLimit: Bool = events.contains { $0.kind == point.kind && $0.result.downtime.p99.value > $0.limit }
         self.init(
             id: point.kind.rawValue,
             factor: isSizeKnown ? factor.finite(decimals: 3) : nil,
             usedMemory: point.usedMemory.rounded(), months: point.months?.finite(decimals: 1),
             date: point.months.flatMap { months in model.workload?.demand.asOf.map { "\($0.adding(months: months))" } },
-            cause: point.cause.id, consequence: point.cause.phrase)
-        if case .run(let run, let loaded) = point.cause {
-            diagnosis = Diagnosis(EventDiagnosis(of: run, in: loaded), loaded)
-        }
-        if events.contains(where: { $0.kind == point.kind && $0.result.downtime.p99.value > $0.limit }) {
-            overDowntimeLimit = true
-        }
+            cause: point.cause.id, consequence: point.cause.phrase, overDowntimeLimit: isOverLimit, diagnosis: diagnosis
+        )
     }
 }

@@ -1,5 +1,5 @@
 package import Capacity
-package import Results
+import Documents
 import SystemModel
 import Wording
 

@@ -1,13 +1,14 @@
 package import Capacity
 import Dataset
-import Results
+import Documents
+import Indirection
 import Statistics
 import SystemModel
 import Wording
 
 /// Describes the assumptions behind the limits of the load: their ends, and the measurement or setting that decides.
 package struct DoubtText {
-    private let model: CapacityModel
+    @Indirect private var model: CapacityModel
     private let limits: [LimitForecast]
     private var pendingPods: Int = 0
     package let undecided: UndecidedLimits
@@ -149,7 +150,7 @@ package struct DoubtText {
     private func gigabits(_ bytes: Double) -> String { "\(Digits.shortest(bytes / 125e6, 1)) Gbit/s" }
 
     private func text(of link: LoadAssumption, _ use: LimitUse) -> String {
-        let need: String = "the \(use.subject) needs \(gigabits(use.use))"
+        let need: String = "the \(use.subject.text) needs \(gigabits(use.use))"
         let fastest: String = gigabits(LoadAssumption.fastestLink)
         let carried: Double = model.carriedTraffic(of: link)
         guard carried > 0 else {

@@ -1,5 +1,5 @@
 package import Capacity
-import Results
+import Documents
 package import SystemModel
 import Wording
 

@@ -1,6 +1,6 @@
 package import Capacity
+package import Documents
 import RedisCluster
-package import Results
 import SystemModel
 import Wording
 
@@ -55,7 +55,7 @@ package struct LargestWorkloadText {
         }
         let reasons: [String?] = [("data", largest.data), ("traffic", spikes == nil ? traffic : nil)].map {
             name, bound in
-            bound.map { "More \(name) exceeds the \($0.limit.subject). Then \($0.limit.consequence)." }
+            bound.map { "More \(name) exceeds the \($0.limit.subject.text). Then \($0.limit.consequence)." }
         }
         let doubts: [String?] = [
             Overload(model.model).map { "\($0.clause.capitalizedFirst)." },
@@ -72,25 +72,27 @@ package struct LargestWorkloadText {
         return reasons.notes(.why) + doubts.notes(.but) + [AnswerNote(.assumed, assumed)]
     }
 
-    package func fill(_ summary: inout CapacitySummary) {
-        func value(_ bound: LargestWorkload.Bound) -> CapacitySummary.Bound {
-            .init(amount: bound.amount.rounded(), limit: bound.limit.name.rawValue)
-        }
-        (summary.mostData, summary.mostTraffic) = (largest.data.map(value), traffic.map(value))
+    package var mostData: CapacitySummary.Bound? { largest.data.map(Self.value) }
+    package var mostTraffic: CapacitySummary.Bound? { traffic.map(Self.value) }
+
+    private static func value(of bound: LargestWorkload.Bound) -> CapacitySummary.Bound {
+        .init(amount: bound.amount.rounded(), limit: bound.limit.name.rawValue)
     }
 
     /// The overview's line on a cluster without a workload; nil if the input shows no limit.
-    static func line(for cluster: SystemModel) -> String? {
+    static func room(in cluster: SystemModel) -> DataRoom? {
         guard cluster.workload?.isSizeKnown == false, let model = CapacityModel(cluster) else { return nil }
-        if let limit = model.limits(model.demand).worstViolation { return "DOES NOT FIT: \(limit.shortage)." }
+        if let limit = model.limits(model.demand).worstViolation {
+            return DataRoom(isUnknown: false, text: "DOES NOT FIT: \(limit.shortage)")
+        }
         guard let largest = Self(model)?.largest else { return nil }
         if largest.data == nil, !largest.knowsMemory, cluster.kubernetes != nil {
-            return "UNKNOWN: no maxmemory or memory limit is stated, so data can fill a worker."
+            return DataRoom(isUnknown: true, text: "no maxmemory or memory limit is stated, so data can fill a worker")
         }
         return largest.data.map {
             let amount: String = "\(KubernetesUnits.approximate($0.amount)) of data in all"
             let bound: String = $0.limit.kind == .agreed ? "is sized for \(amount) (not enforced)" : "allows \(amount)"
-            return "UNKNOWN: the \($0.limit.place) \(bound). Add yours, as in --set data=1GB."
+            return DataRoom(isUnknown: true, text: "the \($0.limit.place) \(bound). Add yours, as in --set data=1GB")
         }
     }
 }

@@ -1,10 +1,10 @@
 import Capacity
-package import Results
+import Documents
 import SystemModel
 
 extension LimitUse {
     /// "the volume of redis-0 needs 2.00Gi of 1.00Gi"
-    package var shortage: String { shortage(of: subject) }
+    package var shortage: String { shortage(of: subject.text) }
 
     package func shortage(of subject: String) -> String {
         if name == .storageStalls { return "the \(subject) takes more than 2 s" }
@@ -17,8 +17,7 @@ extension LimitUse {
     /// state may have the peak by the time that the limit is reached.
     package var reached: String {
         if let loss { return "losing \(loss.worker) would exhaust the \(loss.resource)" }
-        let name = subject.replacing(/\s\([a-zA-Z ]+\)$/, with: "")
-        return "the \(name) is \(unit == .bytes ? "full" : "reached")"
+        return "the \(subject.lasting) is \(unit == .bytes ? "full" : "reached")"
     }
 }
 

@@ -1,22 +1,28 @@
 import Assessment
 import ClusterAnswers
 import DiscreteEvent
-import FixChoice
+import Documents
 import LogIncidents
 import LogLines
-import LogReplay
 import ModelFile
+import Planning
 import Requests
-import Results
 import Statistics
 import Survival
 import SystemModel
 import WhatIfAnswers
 
-extension LogSummary {
-    /// Asks `what-if` about the incident's fault, and adds its forecast, diagnosis and best fix.
-    mutating func advise(on incident: Incident, _ loaded: LoadedModel, _ options: StudyOptions) {
-        guard !SampleSize(loaded.model).isHuge else { return }
+/// The answer of `what-if` about an incident's fault. `LogSummary` describes the properties.
+struct IncidentAdvice {
+    let event: String
+    let command: String
+    let forecast: Double?
+    let diagnosis: Diagnosis
+    let fix: EventFix?
+
+    /// Nil if the cluster is too large, or if no question repeats the incident.
+    init?(on incident: Incident, _ loaded: LoadedModel, _ options: StudyOptions) {
+        guard !SampleSize(loaded.model).isHuge else { return nil }
         var usual: StudyOptions = options
         usual.requestedRuns = nil
         usual.showsProgress = false
@@ -33,6 +39,7 @@ extension LogSummary {
             fix = try? ChosenFix(for: judged, in: QuestionLab(asked, question, unfixed: assessment))?.result
             return
         }
+        return nil
     }
 }
 

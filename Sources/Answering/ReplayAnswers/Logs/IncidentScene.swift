@@ -1,7 +1,6 @@
+import Documents
 import LogIncidents
 import LogLines
-import LogReplay
-import Results
 import SystemModel
 
 /// Converts an incident to the timeline that a page plays. It needs the shards from CLUSTER NODES.
@@ -15,13 +14,13 @@ struct IncidentScene {
     private func name(_ id: String?) -> String { logs.name(of: logs.identity(ofNode: id)) ?? "" }
 
     /// Nil unless the logs show the role of every server, and both ends of the incident.
-    var timeline: ReplayResult.Timeline? {
+    var timeline: RecordedTimeline? {
         guard incident.downtime.longest != nil, let end = incident.end, !incident.masterFaults.isEmpty,
             incident.faults.allSatisfy({ $0.outage.victim.id != nil && cluster.shard(of: $0.outage) != nil })
         else { return nil }
         let servers: [Scene.Server] = cluster.servers.enumerated().compactMap(server)
         guard servers.count == cluster.model.shape.nodes else { return nil }
-        let slots: [ReplayResult.SlotRange] = servers.filter { $0.role == .master }.compactMap { master in
+        let slots: [RecordedSlots] = servers.filter { $0.role == .master }.compactMap { master in
             cluster.slots(ofShard: master.shard - 1).map {
                 .init(shard: master.shard, slots: $0, master: master.name, clients: "OK")
             }
@@ -30,7 +29,7 @@ struct IncidentScene {
         let text = IncidentText(incident, in: logs)
         let remark: String = incident.start.basis == .observed ? "" : " (the time is inferred)"
         var story: [StoryEvent] = [
-            StoryEvent(time: 0, text: "FAULT: \(text.summary.prefix { $0 != ";" })\(remark)", clusterNodes: [])
+            StoryEvent(time: 0, text: "FAULT: \(text.faultSummary)\(remark)", clusterNodes: [])
         ]
         story += lines.map {
             StoryEvent(
@@ -42,7 +41,7 @@ struct IncidentScene {
             + lines.flatMap { line in
                 events(of: line, servers, slots).map { SceneChange(time: time(line.time), event: $0) }
             }
-        return ReplayResult.Timeline(
+        return RecordedTimeline(
             horizon: time(end.latest + 500), recovered: true, anySlotUnserved: Double(incident.downtime.likely),
             promotions: text.promoted.count, before: [],
             machines: (1...cluster.model.shape.masters).map {
@@ -80,7 +79,7 @@ struct IncidentScene {
         return events.map { SceneChange(time: time($0.time), event: $0.event) }
     }
 
-    private func events(of line: LogEntry, _ servers: [Scene.Server], _ slots: [ReplayResult.SlotRange]) -> [SceneChange
+    private func events(of line: LogEntry, _ servers: [Scene.Server], _ slots: [RecordedSlots]) -> [SceneChange
         .Event]
     {
         let observer: String = logs.servers[line.server].name

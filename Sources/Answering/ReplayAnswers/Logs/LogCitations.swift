@@ -1,6 +1,6 @@
+import Documents
 import LogIncidents
 import LogLines
-import Results
 import SavedText
 import SystemModel
 import Wording

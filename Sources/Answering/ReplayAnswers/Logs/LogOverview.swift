@@ -1,6 +1,7 @@
+import ClusterAnswers
+import Documents
 import LogIncidents
 import LogLines
-import Results
 import Wording
 
 /// Describes the logs as a whole: the servers' final states with their repairs, and the limits of the input.
@@ -12,16 +13,25 @@ struct LogOverview {
 
     private var logs: ClusterLogs { citations.logs }
 
-    func summary(expectedServers: Int) -> LogSummary {
-        var summary = LogSummary(
-            servers: logs.servers.map(\.name), period: citations.period,
-            notes: clockNotes + coverageNotes(expectedServers) + lineNotes)
-        summary.finalStates = finalStates
-        summary.unknownWarnings = logs.servers.compactMap { $0.entries[...].last(.unknownWarning) }.map(citations.line)
-        if !cluster.isConfigured, finder.incidents.contains(where: { !$0.faults.isEmpty && $0.trouble == nil }) {
-            summary.assumed = ["min-replicas-to-write is 0. The cluster's files would show it."]
+    /// - Parameters:
+    ///   - worst: the index of the worst incident.
+    ///   - end: the cluster at the end of the logs, which `repair` applies to.
+    func summary(expectedServers: Int, worst: Int?, end: EndState?, repair: RepairAdvice?, advice: IncidentAdvice?)
+        -> LogSummary
+    {
+        var notes: [String] = clockNotes + coverageNotes(expectedServers) + lineNotes
+        if repair != nil, end?.assumesServers == true {
+            notes.append("The repair assumes that the servers without a log are well.")
         }
-        return summary
+        let assumesDefaults: Bool =
+            !cluster.isConfigured && finder.incidents.contains { !$0.faults.isEmpty && $0.trouble == nil }
+        return LogSummary(
+            finalStates: end?.finalStates(besides: finalStates) ?? finalStates,
+            unknownWarnings: logs.servers.compactMap { $0.entries[...].last(.unknownWarning) }.map(citations.line),
+            assumed: assumesDefaults ? ["min-replicas-to-write is 0. The cluster's files would show it."] : [],
+            command: advice?.command, servers: logs.servers.map(\.name), period: citations.period, notes: notes,
+            worst: worst, event: advice?.event, forecast: advice?.forecast, diagnosis: advice?.diagnosis,
+            fix: advice?.fix, repair: repair)
     }
 
     private var finalStates: [LogSummary.FinalState] {
@@ -31,12 +41,11 @@ struct LogOverview {
             if let index { groups[index].append(state) } else { groups.append([state]) }
         }
         return groups.map { group in
-            var result = LogSummary.FinalState(
+            LogSummary.FinalState(
                 condition: group[0].condition.rawValue, isBroken: group[0].condition.isTrouble,
-                servers: group.map(\.name), summary: group.clause)
-            result.evidence = group.compactMap { $0.evidence.map(citations.line) ?? $0.event.flatMap(citations.line) }
-            result.repair = repair(group[0])
-            return result
+                servers: group.map(\.name), summary: group.clause,
+                evidence: group.compactMap { $0.evidence.map(citations.line) ?? $0.event.flatMap(citations.line) },
+                repair: repair(group[0]))
         }
     }
 

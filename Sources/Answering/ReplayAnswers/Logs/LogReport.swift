@@ -1,14 +1,13 @@
 import Assessment
 import ClusterAnswers
+import Documents
 import InputFields
 import LogIncidents
 import LogLines
-import LogReplay
 import ModelFile
 import RedisCluster
 import Replay
 import Requests
-import Results
 import SavedText
 import Scenarios
 import Studies
@@ -40,7 +39,7 @@ struct LogReport {
         citations = LogCitations(logs: logs, fileNames: names, hasYears: scanner.hasYears, hasZones: scanner.hasZones)
     }
 
-    var result: ReplayResult {
+    func result(failsOnDrift: Bool) -> ReplayResult {
         let incidents: [Incident] = finder.incidents
         var severities: [(loss: Int, downtime: Int)] = incidents.map(\.severity)
         if let index = finder.lastingIncident { severities[index].loss = .max }
@@ -49,41 +48,41 @@ struct LogReport {
         let replays: [IncidentReplay] = worst.map {
             IncidentReplay(incidents[$0], in: logs, cluster.forReplay, timeout: finder.timeout, options)
         }
-        var entries: [ReplayedRecording] = incidents.map(entry)
-        for (index, replay) in zip(worst, replays) { add(replay, of: incidents[index], to: &entries[index]) }
-        for index in entries.indices where !worst.contains(index) {
-            entries[index].caveats = ["only the \(Self.replayedCount) worst incidents are compared"]
+        let entries: [ReplayedRecording] = incidents.enumerated().map { index, incident in
+            entry(incident, worst.firstIndex(of: index).map { replays[$0] })
         }
-        var summary = LogOverview(request: request, cluster: cluster, finder: finder, citations: citations)
-            .summary(expectedServers: loaded?.model.shape.nodes ?? 3)
-        summary.worst = worst.first
-        if let end = EndState(logs, finder.finalStates, loaded, model: cluster.model) {
-            summary.finalStates = summary.finalStates.map(end.completing)
-            summary.repair = end.damage.flatMap(repair).map(RepairAdvice.init)
-            if summary.repair != nil, end.assumesServers {
-                summary.notes.append("The repair assumes that the servers without a log are well.")
-            }
-        }
-        if let index = worst.first, let loaded, let input = request.cluster, cluster.nodeTimeout != nil {
-            summary.advise(
-                on: incidents[index], loaded, StudyOptions(input, seed: Int(options.seed), threads: options.jobs))
-        }
+        let summary: LogSummary = summary(worst: worst.first)
         let (verdict, reason) = verdict(of: replays, worst.map { incidents[$0] })
         let envelope = ResultEnvelope(
             "replay", arguments: request.arguments + ["--runs", "\(options.runCount)", "--seed", "\(options.seed)"],
             inputs: (loaded?.inputFiles(scenario: nil) ?? []) + request.files + request.eventFiles,
             settings: request.overrides,
             assumptions: loaded?.assumptions ?? [], evidence: SimulatorLimitations.evidence(for: cluster.model))
-        var result = ReplayResult(
-            header: envelope.header, verdict: verdict.inResults, reasons: [reason],
-            environment: request.cluster?.name ?? "built-in defaults", seed: options.seed,
-            replications: options.runCount, complete: !options.shouldStop(), unreadable: 0, recordings: entries,
-            stages: [], transitions: [], bands: [], modelCheck: modelCheck, provenance: envelope.provenance)
-        result.scene = worst.first.flatMap {
-            IncidentScene(incident: incidents[$0], logs: logs, cluster: cluster).timeline
-        }
-        result.logs = summary
-        return result
+        let environment: String = request.cluster?.name ?? "built-in defaults"
+        let isComplete: Bool = !options.shouldStop()
+        let check: ModelCheck? = modelCheck
+        let gate: DriftGate? = check.map { DriftGate(check: $0, cluster: environment, isComplete: isComplete) }
+        return ReplayResult(
+            header: envelope.header, verdict: verdict.inResults, reasons: [reason], environment: environment,
+            seed: options.seed, replications: options.runCount, complete: isComplete, unreadable: 0,
+            recordings: entries, stages: [], transitions: [], bands: [],
+            scene: worst.first.flatMap {
+                IncidentScene(incident: incidents[$0], logs: logs, cluster: cluster).timeline
+            },
+            logs: summary, modelCheck: check, gate: failsOnDrift ? gate?.result : nil, provenance: envelope.provenance)
+    }
+
+    private func summary(worst: Int?) -> LogSummary {
+        let end: EndState? = EndState(logs, finder.finalStates, loaded, model: cluster.model)
+        let repair: RepairAdvice? = end?.damage.flatMap(repair).map(RepairAdvice.init)
+        return LogOverview(request: request, cluster: cluster, finder: finder, citations: citations).summary(
+            expectedServers: loaded?.model.shape.nodes ?? 3, worst: worst, end: end, repair: repair,
+            advice: worst.flatMap { advice(on: finder.incidents[$0]) })
+    }
+
+    private func advice(on incident: Incident) -> IncidentAdvice? {
+        guard let loaded, let input = request.cluster, cluster.nodeTimeout != nil else { return nil }
+        return IncidentAdvice(on: incident, loaded, StudyOptions(input, seed: Int(options.seed), threads: options.jobs))
     }
 
     /// Nil if the simulated cluster recovers by itself.
@@ -136,78 +135,84 @@ struct LogReport {
 
     private var modelCheck: ModelCheck? {
         guard loaded != nil else { return nil }
-        var check = ModelCheck(differences: [], unknown: ["the configuration"], suggested: [], overridden: [])
+        var differences: [ModelCheck.Difference] = []
         let written: Engine = cluster.model.engine
         if cluster.isConfigured, let engine = logs.engine(at: .max - 1), engine != written {
-            check.differences.append(.init(setting: "engine", model: written.rawValue, cluster: engine.rawValue))
+            differences.append(.init(setting: "engine", model: written.rawValue, cluster: engine.rawValue))
         }
         if let timeout = cluster.nodeTimeout, let fitting = finder.reckonedTimeout, !fitting.contains(timeout) {
             let range: String = "\(fitting.lowerBound) to \(fitting.upperBound)"
-            check.differences.append(.init(setting: "cluster-node-timeout", model: "\(timeout)", cluster: range))
+            differences.append(.init(setting: "cluster-node-timeout", model: "\(timeout)", cluster: range))
         }
-        return check
+        return ModelCheck(
+            differences: differences, unknown: ["the configuration"], suggested: [], overridden: [], forecast: nil)
     }
 
     // MARK: Incidents
 
-    private func entry(_ incident: Incident) -> ReplayedRecording {
+    /// - Parameter replayed: nil unless it is one of the worst incidents.
+    private func entry(_ incident: Incident, _ replayed: IncidentReplay?) -> ReplayedRecording {
         let text = IncidentText(incident, in: logs)
         let downtime: LoggedDowntime = incident.downtime
         let margin: Double? = downtime.longest.map { (longest: Int) -> Double in
             Double(max(downtime.likely - downtime.shortest, longest - downtime.likely))
         }
         let source: ReplayedRecording.TimeoutSource? = cluster.nodeTimeout == nil ? nil : cluster.timeoutSource
-        var entry = ReplayedRecording(
-            path: request.files[incident.evidence.first?.file ?? 0].path, engine: cluster.model.engine.rawValue,
-            masters: cluster.model.shape.masters, nodes: [], nodeTimeout: cluster.nodeTimeout,
-            nodeTimeoutSource: source, noted: false, done: [text.summary], victims: text.victims,
-            caveats: [], repeatable: false, pingsKnown: false, replications: 0, missing: [], stages: [],
-            transitions: [],
-            downtime: .init(measured: Double(downtime.likely), margin: margin, ended: downtime.hasEnded))
-        var details = LoggedIncident(
-            began: citations.date(incident.start.likely), beginning: incident.start.basis.rawValue,
-            cause: incident.cause.rawValue,
-            summary: text.summary)
-        details.ending = incident.end?.basis.rawValue
-        details.shortest = Double(downtime.shortest)
-        details.longest = downtime.longest.map(Double.init)
-        details.noFailover = incident.obstacle?.rawValue
-        details.promoted = text.promoted
-        let shards = Set(incident.faults.compactMap { cluster.shard(of: $0.outage) })
-        details.slots = shards.sorted().compactMap(cluster.slots)
-        details.why = text.why
-        details.nextStep = text.nextStep
-        let reported: [PodEvent] =
-            incident.events.compactMap(\.evidence) + incident.faults.compactMap(\.event) + incident.unlogged
-        details.evidence =
-            reported.prefix(1).compactMap(citations.line)
-            + incident.evidence.filter { $0.kind != .started || reported.isEmpty }.sorted { $0.time < $1.time }.prefix(
-                4
-            ).map(citations.line)
-        details.events = incident.events.map(\.kind.rawValue)
-        details.losses = incident.losses.map { loss in
-            var result = LoggedIncident.Loss(
-                kind: loss.kind.rawValue, server: logs.name(of: loss.server), isCertain: loss.isCertain,
-                summary: text.clause(loss))
-            result.why = text.cause(of: loss)
-            result.evidence = loss.evidence.map(citations.line)
-            return result
-        }
-        entry.incident = details
-        return entry
+        let caveats: [String] =
+            replayed.map { $0.verdict == .agrees ? [] : [$0.reason] }
+            ?? ["only the \(Self.replayedCount) worst incidents are compared"]
+        let replay: StageReplay? = replayed?.replay
+        return ReplayedRecording(
+            path: request.files[incident.evidence.first?.file ?? 0].path,
+            engine: (replayed?.model ?? cluster.model).engine.rawValue, masters: cluster.model.shape.masters, nodes: [],
+            nodeTimeout: cluster.nodeTimeout, nodeTimeoutSource: source, noted: false, done: [text.summary],
+            victims: text.victims, caveats: caveats, repeatable: replay != nil,
+            downtime: .init(
+                measured: Double(downtime.likely), margin: margin, ended: downtime.hasEnded,
+                predicted: replay?.downtime.inResults),
+            pingsKnown: false, replications: replay == nil ? 0 : options.runCount,
+            timingSurprise: replay?.timingSurprise.finite(decimals: 6), missing: [],
+            stages: replayed == nil ? [] : stages(of: incident, replay), transitions: [],
+            incident: details(of: incident, text, replayed))
     }
 
-    private func add(_ replayed: IncidentReplay, of incident: Incident, to entry: inout ReplayedRecording) {
-        entry.engine = replayed.model.engine.rawValue
-        entry.incident?.timeline = incident.lines(in: logs).map(citations.line)
-        entry.incident?.usesLoggedReturn = replayed.usesLoggedReturn
-        if replayed.verdict != .agrees { entry.caveats = [replayed.reason] }
-        guard let fault = incident.masterFaults.first else { return }
-        entry.incident?.origin = fault.endsProcess ? "the exit" : "the fault"
-        if fault.origin.basis == .unknown { entry.incident?.origin = "the first sign" }
+    private func details(of incident: Incident, _ text: IncidentText, _ replayed: IncidentReplay?) -> LoggedIncident {
+        let downtime: LoggedDowntime = incident.downtime
+        let losses: [LoggedIncident.Loss] = incident.losses.map { loss in
+            LoggedIncident.Loss(
+                kind: loss.kind.rawValue, server: logs.name(of: loss.server), isCertain: loss.isCertain,
+                summary: text.clause(loss), why: text.cause(of: loss), evidence: loss.evidence.map(citations.line))
+        }
+        let shards: Set<Int> = Set(incident.faults.compactMap { cluster.shard(of: $0.outage) })
+        let reported: [PodEvent] =
+            incident.events.compactMap(\.evidence) + incident.faults.compactMap(\.event) + incident.unlogged
+        let logged: [LogEntry] = incident.evidence.filter { $0.kind != .started || reported.isEmpty }
+            .sorted { $0.time < $1.time }
+        return LoggedIncident(
+            began: citations.date(incident.start.likely), beginning: incident.start.basis.rawValue,
+            ending: incident.end?.basis.rawValue, shortest: Double(downtime.shortest),
+            longest: downtime.longest.map(Double.init), cause: incident.cause.rawValue,
+            events: incident.events.map(\.kind.rawValue), losses: losses, noFailover: incident.obstacle?.rawValue,
+            promoted: text.promoted, slots: shards.sorted().compactMap(cluster.slots), summary: text.summary,
+            why: text.why,
+            evidence: reported.prefix(1).compactMap(citations.line) + logged.prefix(4).map(citations.line),
+            timeline: replayed == nil ? [] : incident.lines(in: logs).map(citations.line),
+            origin: replayed == nil ? nil : origin(of: incident), usesLoggedReturn: replayed?.usesLoggedReturn ?? false,
+            nextStep: text.nextStep)
+    }
+
+    /// The event from which the times of the stages count.
+    private func origin(of incident: Incident) -> String? {
+        guard let fault = incident.masterFaults.first else { return nil }
+        if fault.origin.basis == .unknown { return "the first sign" }
+        return fault.endsProcess ? "the exit" : "the fault"
+    }
+
+    private func stages(of incident: Incident, _ replay: StageReplay?) -> [ReplayedRecording.Stage] {
+        guard let fault = incident.masterFaults.first else { return [] }
         let observed: [Stage: ClosedRange<Int64>] = incident.stages(since: fault.origin)
-        entry.stages = Stage.allCases.compactMap { stage in
-            let compared: RecordingReplay.ComparedStage? = replayed.replay?.stages.first { $0.stage == stage }
+        return Stage.allCases.compactMap { stage in
+            let compared: RecordingReplay.ComparedStage? = replay?.stages.first { $0.stage == stage }
             guard observed[stage] != nil || compared?.share ?? 0 >= 0.5 else { return nil }
             var bounds: ClosedRange<Int64>? = observed[stage]
             if let range = bounds, range.contains(0) { bounds = 0...range.upperBound }
@@ -216,10 +221,5 @@ struct LogReport {
                 rank: compared?.rank?.finite(decimals: 6), predicted: compared?.prediction.inResults ?? .init())
             return ReplayedRecording.Stage(stage: stage.name, words: StageReplay.phrase(stage), timing: timing)
         }
-        guard let replay = replayed.replay else { return }
-        entry.repeatable = true
-        entry.replications = options.runCount
-        entry.timingSurprise = replay.timingSurprise.finite(decimals: 6)
-        entry.downtime?.predicted = replay.downtime.inResults
     }
 }

@@ -1,3 +1,4 @@
+import Documents
 package import InputFields
 package import LogIncidents
 package import LogLines
@@ -6,7 +7,6 @@ import ModelSources
 import RedisCluster
 package import Replay
 package import Requests
-package import Results
 import SavedText
 import SystemModel
 
@@ -59,9 +59,9 @@ package struct LogRequest {
         }
     }
 
-    package func answer(_ options: ReplayOptions) throws -> ReplayResult {
+    package func answer(_ options: ReplayOptions, failsOnDrift: Bool) throws -> ReplayResult {
         let loaded: LoadedModel? = try cluster.map(Self.load)
-        do { return try LogReport(self, loaded, options).result } catch {
+        do { return try LogReport(self, loaded, options).result(failsOnDrift: failsOnDrift) } catch {
             let problem = Diagnostic(
                 at: .file(files[error.file].path, line: error.line, column: 1),
                 "the lines of several servers are mixed",

@@ -1,10 +1,9 @@
+import Documents
 import InputFields
 import Kubernetes
 import LogIncidents
-import LogReplay
 import ModelFile
 import RedisCluster
-import Results
 import Scenarios
 import SystemModel
 

@@ -1,11 +1,11 @@
 import ClusterAnswers
+import Documents
 import ModelFile
 package import Recording
+import RedisCluster
 package import Replay
 package import Requests
-package import Results
 package import SystemModel
-import Wording
 
 /// Collects the differences between the user's model and the recorded clusters.
 package struct DriftSurvey {
@@ -40,14 +40,20 @@ package struct DriftSurvey {
         forecast = replay.forecast(asWrittenIn: model, options: options)
     }
 
-    package var check: ModelCheck {
+    package var check: ModelCheck { check(held: []) }
+
+    /// - Parameter held: the keys of the `--set` options.
+    func check(held: Set<String>) -> ModelCheck {
         let drift = ModelDrift(merging: drifts)
         let stages = forecast.map { forecast in
             Stage.allCases.map { ModelCheck.Stage(stage: $0.name, predicted: forecast[$0].inResults) }
         }
+        // `--set` overrides a recording's engine and directives, but never its numbers of shards and replicas.
+        let overridden: Set<String> = held.filter { $0 == "engine" || RedisDirective.named($0) != nil }
         return ModelCheck(
             differences: drift.differences.map { .init(setting: $0.setting, model: $0.model, cluster: $0.cluster) },
-            unknown: drift.unknown, suggested: acceptedOverrides(for: drift), overridden: [], forecast: stages)
+            unknown: drift.unknown, suggested: acceptedOverrides(for: drift),
+            overridden: overridden.intersection(drift.differences.map(\.setting)).sorted(), forecast: stages)
     }
 
     /// Only options with which the model can be read are suggested. Some models can't be resized, for example.
@@ -61,48 +67,5 @@ package struct DriftSurvey {
         return all.reduce(into: []) { accepted, next in
             if isAccepted(accepted + [next]) { accepted.append(next) }
         }
-    }
-}
-
-extension ReplayResult {
-    /// Sets the forecast for each recording; nil if the model has learned from it.
-    package mutating func setForecasts(_ forecasts: [ModelForecast?]) {
-        for (index, forecast) in zip(recordings.indices, forecasts) {
-            recordings[index].forecast = RecordingForecast(forecast)
-        }
-        forecastRuledOut = ModelForecast.objections(to: forecasts.compactMap(\.self))
-    }
-
-    /// Makes the result disagree if its forecast is ruled out.
-    package mutating func judgeForecast() {
-        guard let objections = forecastRuledOut, !objections.isEmpty else { return }
-        reasons = objections + (verdict == .agrees ? [] : reasons)
-        replayVerdict = verdict
-        verdict = .disagrees
-    }
-
-    /// Adds the result of `--fail-on drift`. It passes only if every recording was read, and shows every setting.
-    package mutating func addDriftGate() {
-        guard let modelCheck else { return }
-        var condition = OverviewResult.Condition(
-            id: "drift", cluster: environment, verdict: .undecided, found: "", allowed: "no differences")
-        if !modelCheck.differences.isEmpty {
-            condition.verdict = .failed
-            let settings = Set(modelCheck.differences.map(\.setting)).sorted()
-            condition.found = "the model differs from the cluster in \(Phrase.list(settings))"
-        } else if let reason = forecastRuledOut?.first {
-            condition.verdict = .failed
-            condition.found = reason
-        } else if recordings.contains(where: { $0.forecast?.learnedFromRecording == true }) {
-            condition.found = "a recording can't validate the timings that were learned from it"
-        } else if !modelCheck.unknown.isEmpty {
-            condition.found = "\(Phrase.count(modelCheck.unknown.count, "setting")) could not be compared"
-        } else if unreadable > 0 || !complete {
-            condition.found = "not every recording was compared"
-        } else {
-            condition.verdict = .passed
-            condition.found = "the version, shards, replicas and simulated directives are the same"
-        }
-        gate = .init([condition])
     }
 }

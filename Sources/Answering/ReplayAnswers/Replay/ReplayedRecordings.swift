@@ -1,12 +1,12 @@
+import Documents
 import Recording
 import RedisCluster
 import Replay
-import Results
 import SystemModel
 
 /// Converts the comparison of one recording with its simulation to the form in results, with times in ms.
 extension ReplayedRecording {
-    init(path: String, _ replay: RecordingReplay) {
+    init(path: String, _ replay: RecordingReplay, forecast: RecordingForecast?) {
         let reconstruction = replay.reconstruction
         let model = reconstruction.model
         let scenario = replay.scenario
@@ -30,7 +30,9 @@ extension ReplayedRecording {
             noted: !replay.scenario.isInferred,
             done: replay.actionDescriptions, victims: replay.victims.map { reconstruction.names[$0].text },
             caveats: reconstruction.caveats + scenario.timingCaveats + scenario.gaps + scenario.obstacles,
-            repeatable: replay.isRepeatable, pingsKnown: replay.isConditionedOnPings,
+            repeatable: replay.isRepeatable, networkFault: scenario.networkFault?.kind.rawValue,
+            downtime: Self.downtime(of: replay), forecast: forecast, usesRecordedReturn: replay.usesRecordedReturn,
+            pingsKnown: replay.isConditionedOnPings,
             horizon: replay.horizon.inMilliseconds,
             lateness: replay.lateness.inMilliseconds, replications: replay.predictions.runCount,
             violation: violation,
@@ -40,21 +42,15 @@ extension ReplayedRecording {
             occurrenceSurprise: replay.occurrenceSurprise.finite(decimals: 6),
             missing: replay.missing.map(replay.sentence),
             stages: replay.likelyStages.map(Self.stage),
-            transitions: replay.findings.map { Self.transition($0, of: replay) },
-            networkFault: scenario.networkFault?.kind.rawValue, downtime: Self.downtime(of: replay))
-        usesRecordedReturn = replay.usesRecordedReturn
+            transitions: replay.findings.map { Self.transition($0, of: replay) })
     }
 
     private static func downtime(of replay: RecordingReplay) -> Downtime {
         let measured = replay.downtime
-        var downtime = Downtime(
-            measured: measured.total.inMilliseconds, margin: measured.margin.inMilliseconds, ended: measured.isOver)
-        downtime.observed = measured.isComplete
-        if replay.isRepeatable {
-            downtime.predicted = replay.predictedDowntime.inResults
-            downtime.predictedForWorstShard = replay.predictedWorstShardDowntime.inResults
-        }
-        return downtime
+        return Downtime(
+            measured: measured.total.inMilliseconds, margin: measured.margin.inMilliseconds, ended: measured.isOver,
+            observed: measured.isComplete, predicted: replay.isRepeatable ? replay.predictedDowntime.inResults : nil,
+            predictedForWorstShard: replay.isRepeatable ? replay.predictedWorstShardDowntime.inResults : nil)
     }
 
     private static func stage(_ stage: RecordingReplay.ComparedStage) -> Stage {

@@ -1,4 +1,4 @@
-package import Results
+package import Documents
 package import SystemModel
 import Wording
 

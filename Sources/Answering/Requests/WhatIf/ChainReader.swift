@@ -165,9 +165,9 @@ package struct ChainReader {
         }
     }
 
-    /// Without Kubernetes, `for` also sets the time until a killed server is started again.
+    /// `for` also sets the time until a killed server is started again.
     private func extraParameters(of template: Scenario) -> [String] {
-        guard state.kubernetes == nil, template.hitsOneServer, case .kill = template.timeline[0].action,
+        guard template.hitsOneServer, case .kill = template.timeline[0].action,
             !template.parameters.contains(where: { $0.name == "for" })
         else { return template.extraParameters }
         return template.extraParameters + ["for"]

@@ -1,6 +1,5 @@
 import Alternatives
-package import FixChoice
-import Planning
+package import Planning
 
 /// Questions that Rehearse asks itself.
 extension WhatIfQuestion {

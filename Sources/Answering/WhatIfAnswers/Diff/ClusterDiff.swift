@@ -2,13 +2,12 @@ import Assessment
 import Availability
 import Capacity
 import ClusterAnswers
-import FieldChanges
+import Documents
 import Findings
 import InputFields
 import ModelFile
+import PatchFolders
 import Requests
-import Results
-import SafeChanges
 import Survival
 import SystemModel
 import Wording
@@ -16,7 +15,7 @@ import Wording
 /// The differences between two versions of a cluster: in events, in findings and over a year.
 ///
 /// The initialiser compares the two end states. The caller then adds the changed fields and the rollout that leads from
-/// one state to the other, and reads `result`.
+/// one state to the other, and reads `facts`.
 struct ClusterDiff {
     private static let clientsAfterID: String = "\(Gate.clientsID)-afterwards"
 
@@ -32,7 +31,7 @@ struct ClusterDiff {
     private var sizes: [DiffResult.Size]
     private let name: String
     /// The gate's condition for clients, judged on the new version.
-    private var clientsAfter: OverviewResult.Condition?
+    private var clientsAfter: GateCondition?
     private let events: OverviewDifference
     private var figures: DiffFigures
     private var findings: FindingChanges?
@@ -192,38 +191,23 @@ struct ClusterDiff {
 
     func isWorse(_ id: String) -> Bool { changes.contains { $0.id == id && $0.verdict == .worse } }
 
-    var result: DiffResult.Cluster {
-        var cluster = DiffResult.Cluster(
-            name: name, headline: "", rest: isDown ? "" : events.rest,
-            changes: changes.filter { $0.verdict == .worse } + changes.filter { $0.verdict == .better },
-            unchanged: events.unchanged, stillDown: events.stillDown)
-        if let findings {
-            let added = (fields?.findings ?? []) + findings.added
-            cluster.newFindings = added.map(\.inResults)
-            cluster.resolvedFindings = findings.resolved.map(\.inResults)
-        }
-        if let fields, !fields.entries.isEmpty {
-            cluster.fields = fields.entries.map { .init($0, vouched: fields.vouched) }
-        }
-        cluster.year = year
-        cluster.unknown = unknown
-        cluster.notes = notes
-        for (index, change) in cluster.changes.enumerated() where change.verdict == .worse {
-            cluster.changes[index].accepted = gate.reason(forAccepting: change.id)
-        }
+    var facts: ClusterFacts {
+        let regressions: [DiffResult.Change] = changes.filter { $0.verdict == .worse }.map(gate.accepting)
+        let ordered: [DiffResult.Change] = regressions + changes.filter { $0.verdict == .better }
         // A change that is known to be worse needs no dataset to fail a gate.
-        if !isDown, !cluster.changes.contains(where: { $0.verdict == .worse && $0.accepted == nil }) {
-            cluster.unknown = unknown + [lostProtection?.doubt].compactMap(\.self)
-            cluster.notes = notes + [lostProtection?.note].compactMap(\.self)
-        }
-        cluster.affectsServers = affectsServers
-        cluster.rollout = rollout.map(gate.accepting)
-        cluster.clientsAfter = clientsAfter
-        if !sizes.isEmpty { cluster.sizes = sizes }
-        // The table and the headline are derived from the fields above.
-        if !isDown { cluster.figures = figures.figures(of: cluster) }
-        cluster.headline = "\(name): \(cluster.summary)."
-        return cluster
+        let isKnownToBeWorse: Bool = isDown || regressions.contains { $0.accepted == nil }
+        let protection: LostProtection? = isKnownToBeWorse ? nil : lostProtection
+        let fieldFindings: [Finding] = fields?.findings ?? []
+        return ClusterFacts(
+            name: name, rest: isDown ? "" : events.rest, changes: ordered, unchanged: events.unchanged,
+            stillDown: events.stillDown,
+            findings: findings.map { ((fieldFindings + $0.added).map(\.inResults), $0.resolved.map(\.inResults)) },
+            year: year, unknown: unknown + [protection?.doubt].compactMap(\.self),
+            notes: notes + [protection?.note].compactMap(\.self), affectsServers: affectsServers,
+            rollout: rollout.map(gate.accepting), clientsAfter: clientsAfter, sizes: sizes,
+            figures: isDown ? [] : figures.rows(changes: ordered, year: year, sizes: sizes),
+            fields: fields.map { account in account.entries.map { .init($0, vouched: account.vouched) } } ?? [],
+            askedIDs: figures.asked)
     }
 }
 
@@ -236,10 +220,10 @@ extension DiffResult.Field {
             case .notUnderstood(let reason, _): (.notUnderstood, reason)
             case .harmful(_, let reason, _): (.harmful, reason)
             }
-        self.init(object: entry.object, path: entry.path, class: kind, reason: reason)
-        guard kind == .notUnderstood else { return }
-        id = entry.id
-        self.vouched = vouched[entry.id]
+        let id: String? = kind == .notUnderstood ? entry.id : nil
+        self.init(
+            object: entry.object, path: entry.path, class: kind, reason: reason, id: id,
+            vouched: id.flatMap { vouched[$0] })
     }
 }
 

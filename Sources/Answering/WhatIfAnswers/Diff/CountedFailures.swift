@@ -1,5 +1,6 @@
 import Assessment
-import Results
+import ClusterAnswers
+import Documents
 import Studies
 import Survival
 import SystemModel

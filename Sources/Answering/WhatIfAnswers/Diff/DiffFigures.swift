@@ -1,4 +1,5 @@
-import Results
+import ClusterAnswers
+import Documents
 import Survival
 import Wording
 
@@ -19,18 +20,20 @@ struct DiffFigures {
     var causeOfYear: FigureCause?
 
     /// The rows in order: the events (changed ones first), the yearly figures, the first capacity limit, and the sizes.
-    func figures(of cluster: DiffResult.Cluster) -> [DiffResult.Figure] {
-        var ids: [String] = (asked + cluster.changes.map(\.id) + (old.events + new.events).map(\.id)).distinct
+    func rows(changes: [DiffResult.Change], year: [DiffResult.YearFigure], sizes: [DiffResult.Size]) -> [DiffResult
+        .Figure]
+    {
+        var ids: [String] = (asked + changes.map(\.id) + (old.events + new.events).map(\.id)).distinct
         // No event was simulated, so only the verdicts can be compared.
         if ids.isEmpty { ids = (new.verdicts ?? []).map(\.id) }
-        let events = ids.map { id in eventRow(id, cluster.changes.first { $0.id == id }) }
-        let sizes = (cluster.sizes ?? []).map { size in
+        let events = ids.map { id in eventRow(id, changes.first { $0.id == id }) }
+        let limits = sizes.map { size in
             Figure(
                 id: size.id, kind: .limit, words: size.words, before: .init(text: size.before),
                 after: .init(text: size.after), differs: true, verdict: size.verdict)
         }
-        let yearlyFigures = (cluster.year ?? []).reversed().map(yearRow)
-        return events + yearlyFigures + firstLimit + sizes
+        let yearlyFigures = year.reversed().map(yearRow)
+        return events + yearlyFigures + firstLimit + limits
     }
 
     private func eventRow(_ id: String, _ change: DiffResult.Change?) -> Figure {
@@ -57,9 +60,9 @@ struct DiffFigures {
             figure.differs = true
             figure.hasLongerTail = true
             figure.dropBriefTexts()
-            for (cell, event) in [(\Figure.before, before), (\Figure.after, after)] {
-                let tail: String = Figure.Cell.tail(of: event)
-                if !figure[keyPath: cell].text.contains(tail) { figure[keyPath: cell].text += ", \(tail)" }
+            for (cell, event) in [(\Figure.before, before), (\Figure.after, after)]
+            where !Figure.Cell.showsTail(of: event) {
+                figure[keyPath: cell].text += ", \(Figure.Cell.tail(of: event))"
             }
         }
         return figure
@@ -100,8 +103,7 @@ struct DiffFigures {
             guard let growth else { return .init(text: "unknown") }
             // `factor` is the multiple of today's workload at which the limit is reached.
             guard let factor = growth.factor else { return .init(text: "none") }
-            // The cell has no room for the server's name or for a remark in parentheses.
-            let name = growth.what.replacing(/\s(of|on)\s.*|\s\(.*/, with: "")
+            let name: String = growth.noun ?? growth.what
             let distance: String =
                 if growth.undecided != nil {
                     ", undecided"
@@ -132,7 +134,7 @@ extension DiffResult.Figure {
     ) -> Bool {
         guard before.brief != after.brief else { return false }
         // A sentence names the events that become undecided.
-        if change.becomesUndecided == true || before.harm != after.harm || old.ends != new.ends { return true }
+        if change.becomesUndecided || before.harm != after.harm || old.ends != new.ends { return true }
         return change.verdict == .worse
             ? OverviewDifference.isSlower(new, than: old) : OverviewDifference.isSlower(old, than: new)
     }
@@ -147,30 +149,34 @@ extension DiffResult.Figure {
 extension DiffResult.Figure.Cell {
     /// The table cell of a simulated event. An event "ends alone" if the cluster recovers without any intervention.
     fileprivate init(_ event: ClusterOverview.Event) {
-        let median = event.ends == .alone ? EventEffect.time(event.downtime.p50) : event.downtimeColumns.p50
+        let median = event.ends == .alone ? EventTime.precise(event.downtime.p50) : event.downtimeColumns.p50
         let remarks: [String] = Self.remarks(on: event)
         var details: [String] = []
         if event.subject != nil { details.append(event.words) }
         if event.ends == .alone, let tail = event.downtime.p99, tail != 0 {
-            details.append("writes stop for \(EventEffect.time(tail)) \(Phrase.atTail(runs: event.downtime.count))")
+            details.append("writes stop for \(EventTime.precise(tail)) \(Phrase.atTail(runs: event.downtime.count))")
         }
         if let action = event.then { details.append("to recover, \(action.title.lowercasedFirst)") }
         if !event.isExplainedByConsequence, event.then == nil { details.append(event.thenColumn) }
         details.removeAll(where: \.isEmpty)
+        let harms: [String] = Self.harms(of: event)
         self.init(
             text: ([median] + remarks).joined(separator: ", "), value: event.ends == .alone ? event.downtime.p50 : nil,
             effect: EventEffect(event).predicate, detail: details.isEmpty ? nil : details.joined(separator: "; "),
-            isDown: event.status == .down)
-        diagnosis = event.diagnosis
-        lostWrites = event.lostWrites
-        brief = ([median] + Self.harms(of: event)).joined(separator: ", ")
-        harm = Self.harms(of: event).isEmpty ? nil : Self.harms(of: event).joined(separator: ", ")
-        tail = event.ends == .alone ? event.downtime.p99 : nil
-        isUndecided = event.isUndecided ? true : nil
+            isDown: event.status == .down, diagnosis: event.diagnosis,
+            brief: ([median] + harms).joined(separator: ", "),
+            harm: harms.isEmpty ? nil : harms.joined(separator: ", "), lostWrites: event.lostWrites,
+            tail: event.ends == .alone ? event.downtime.p99 : nil, isUndecided: event.isUndecided)
     }
 
     fileprivate static func tail(of event: ClusterOverview.Event) -> String {
-        event.downtime.labellingTail(EventEffect.time(event.downtime.p99))
+        event.downtime.labellingTail(EventTime.precise(event.downtime.p99))
+    }
+
+    /// The p99 of an event without lasting damage is mentioned if it exceeds twice the median by more than 1 s.
+    fileprivate static func showsTail(of event: ClusterOverview.Event) -> Bool {
+        let slowTailMilliseconds: Double = 2 * (event.downtime.p50 ?? 0) + 1000
+        return event.ends == .alone && harms(of: event).isEmpty && (event.downtime.p99 ?? 0) > slowTailMilliseconds
     }
 
     /// The effects that the median downtime hides.
@@ -205,9 +211,7 @@ extension DiffResult.Figure.Cell {
     private static func risks(of event: ClusterOverview.Event) -> [String] {
         guard event.ends == .alone else { return [] }
         var risks: [String] = []
-        // The p99 is mentioned if it exceeds twice the median by more than 1 s.
-        let slowTailMilliseconds = 2 * (event.downtime.p50 ?? 0) + 1000
-        if (event.downtime.p99 ?? 0) > slowTailMilliseconds { risks.append(tail(of: event)) }
+        if showsTail(of: event) { risks.append(tail(of: event)) }
         if event.driftsLastingly { risks.append("next loss may be fatal") }
         return risks
     }

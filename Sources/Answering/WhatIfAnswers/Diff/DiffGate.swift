@@ -1,6 +1,6 @@
 import ClusterAnswers
+import Documents
 import Requests
-import Results
 import SavedText
 import Survival
 import Wording
@@ -8,7 +8,7 @@ import Wording
 /// `--fail-on`, `--accept` and `--policy` of `diff`.
 package struct DiffGate: Sendable {
     /// A condition's outcome, and the evidence for it in words.
-    private typealias Judgement = (verdict: OverviewResult.Condition.Outcome, found: String)
+    private typealias Judgement = (verdict: GateCondition.Outcome, found: String)
 
     private(set) var failsOnWorse: Bool = false
     /// The most downtime that the rollout may have, in seconds; nil for no limit.
@@ -87,6 +87,13 @@ package struct DiffGate: Sendable {
         return reason.map { $0.isEmpty ? "--accept \(id)" : $0 }
     }
 
+    /// Marks a regression if the user has accepted its risk.
+    func accepting(_ regression: DiffResult.Change) -> DiffResult.Change {
+        var regression: DiffResult.Change = regression
+        regression.accepted = reason(forAccepting: regression.id)
+        return regression
+    }
+
     /// Marks the rollout's harms that the user has accepted. Lost data can be accepted, but a cluster that stays broken
     /// can't. Accepting `rolling-restart` covers only the harms that any restart has, not those that the change adds.
     func accepting(_ rollout: RolloutResult) -> RolloutResult {
@@ -103,22 +110,23 @@ package struct DiffGate: Sendable {
     }
 
     /// Nil if there is no gate. Regressions come from `DiffResult.conditions`, and the time limits are judged here.
-    func judge(_ result: DiffResult) -> OverviewResult.Gate? {
-        guard downtimeLimit != nil || clientLimit != nil else { return failsOnWorse ? .init(result.conditions) : nil }
+    func judge(_ clusters: [DiffResult.Cluster], gone: [String]) -> GateResult? {
+        let regressions: [GateCondition] = DiffResult.conditions(of: clusters, gone: gone)
+        guard downtimeLimit != nil || clientLimit != nil else { return failsOnWorse ? .init(regressions) : nil }
         // A cluster that the change deletes ("gone") counts even without --fail-on worse.
-        var conditions = result.conditions.filter { failsOnWorse || $0.id == "gone" }
-        for cluster in result.clusters {
+        var conditions = regressions.filter { failsOnWorse || $0.id == "gone" }
+        for cluster in clusters {
             if let downtimeLimit {
                 let (verdict, found) = Self.judgeRollout(of: cluster, within: downtimeLimit)
                 conditions.append(
-                    OverviewResult.Condition(
+                    GateCondition(
                         id: "rollout", cluster: cluster.name, verdict: verdict, found: found,
                         allowed: "\(Digits.shortest(downtimeLimit, 3)) s of downtime"))
             }
             if let clientLimit = clientLimit.map({ Double($0) / 1e9 }) {
                 let (verdict, found) = Self.judgeClients(of: cluster, within: clientLimit)
                 conditions.append(
-                    OverviewResult.Condition(
+                    GateCondition(
                         id: Gate.clientsID, cluster: cluster.name, verdict: verdict, found: found,
                         allowed: "\(Digits.shortest(clientLimit, 3)) s"))
                 conditions += [cluster.clientsAfter].compactMap(\.self)
@@ -148,11 +156,11 @@ package struct DiffGate: Sendable {
     /// Judges `rollout:LIMIT`, with the limit in seconds. A rollout that loses keys but stays within the limit passes
     /// this condition, and fails only `worse`.
     private static func judgeRollout(of cluster: DiffResult.Cluster, within limit: Double) -> Judgement {
-        if let harm = cluster.fields?.first(where: { $0.class == .harmful }) {
+        if let harm = cluster.fields.first(where: { $0.class == .harmful }) {
             return (.failed, "\(harm.object): \(harm.reason)")
         }
         guard let rollout = cluster.rollout else {
-            if let doubt = cluster.fields?.first(where: { $0.class == .notUnderstood && $0.vouched == nil }) {
+            if let doubt = cluster.fields.first(where: { $0.class == .notUnderstood && $0.vouched == nil }) {
                 return (.undecided, "\(doubt.object): \(doubt.reason)")
             }
             if cluster.affectsServers == false { return (.passed, "no pod restarts") }
@@ -164,7 +172,7 @@ package struct DiffGate: Sendable {
         let isBroken = rollout.harms.contains { harm in
             harm.id == .neverFinishes || (harm.id == .doesNotFit && harm.accepted == nil)
         }
-        let isInDoubt = cluster.unknown?.isEmpty == false
+        let isInDoubt = !cluster.unknown.isEmpty
         if downtime > limit || isBroken { return (.failed, rollout.summary) }
         return (isInDoubt ? .undecided : .passed, rollout.summary)
     }

@@ -2,9 +2,9 @@ import Assessment
 import Availability
 import Capacity
 import ClusterAnswers
+import Documents
 import InputFields
 import ModelFile
-import Results
 import Studies
 import Survival
 
@@ -20,7 +20,7 @@ struct DiffSide {
     var limits: [LimitForecast] = []
     var doubt: LimitDoubt?
     /// The result of `--fail-on clients:LIMIT`, if it was given.
-    var clientCondition: OverviewResult.Condition?
+    var clientCondition: GateCondition?
     /// The worst result of each event, by its ID; empty for a saved overview.
     var results: [String: FailureComparison.Side] = [:]
 

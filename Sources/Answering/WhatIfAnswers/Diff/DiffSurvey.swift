@@ -2,7 +2,8 @@ import Alternatives
 import Assessment
 import ClusterAnswers
 import Dataset
-import FieldChanges
+import Documents
+import Findings
 import FoundationEssentials
 package import HelmCharts
 import JSON
@@ -10,10 +11,9 @@ import Kubernetes
 import Manifests
 import ModelFile
 import ModelSources
+package import PatchFolders
 package import Requests
-package import Results
 import Rollouts
-package import SafeChanges
 import SavedText
 import SystemModel
 
@@ -87,16 +87,16 @@ package struct DiffSurvey {
         var command = CommandText.of("diff", arguments, options.input.overrides)
         if let chart { command += " \(chart.word)" }
         let gone = comparison.gone.map { "\($0): only in the old files." }
-        var result = DiffResult(
+        let runCount: Int = overviews.map(\.replications).min() ?? options.runCount
+        options.reportRaisedRuns(to: runCount)
+        return DiffResult(
             format: DiffResult.format, version: ResultHeader.currentVersion, roles: comparison.roles, command: command,
-            seed: UInt64(options.seed), replications: overviews.map(\.replications).min() ?? options.runCount,
+            seed: UInt64(options.seed), replications: runCount,
             old: sides.count == 2 ? sides[0] : sharedPaths[0], new: sides[sides.count - 1],
             answer: (comparison.clusters.map { "\($0.headline) \($0.rest)" } + gone).joined(separator: " "),
             clusters: comparison.clusters, gone: comparison.gone, added: comparison.added,
+            gate: gate.judge(comparison.clusters, gone: comparison.gone),
             basis: ResultBasis(joining: overviews.compactMap { $0.basis.provenance(command: $0.command) }))
-        result.gate = gate.judge(result)
-        options.reportRaisedRuns(to: result.replications)
-        return result
     }
 
     /// Compares the two versions. New manifests for a running cluster are handed to `RolloutSurvey`. In all other
@@ -169,7 +169,8 @@ package struct DiffSurvey {
             guard let before = counterpart(of: after, in: old) else { return nil }
             var diff = try ClusterDiff(from: before, to: after, gate: gate)
             if let old = before.loaded, let new = after.loaded { try addRollout(&diff, old, new) }
-            return diff.result
+            let facts: ClusterFacts = diff.facts
+            return DiffResult.Cluster(facts, headline: facts.headline)
         }
         return Comparison(
             clusters: clusters,

@@ -2,8 +2,8 @@ import Availability
 import Capacity
 import ClusterAnswers
 import ClusterModel
+import Documents
 import RedisCluster
-import Results
 import Statistics
 import Studies
 import SystemModel
@@ -72,7 +72,7 @@ struct FigureCause {
         let frequency: String =
             2 * losses.count < outcomes.count ? "in \(losses.count) of \(outcomes.count) runs, " : ""
         return Self(
-            text: frequency + text, advice: "If these writes matter, compare the protections against their loss.")
+            text: frequency + text, advice: "If these writes matter, let clients WAIT for a replica.")
     }
 
     /// Nil unless this directive turns the loss of one shard into that of all.

@@ -1,7 +1,7 @@
 import Assessment
 import ClusterAnswers
 import ClusterModel
-import Results
+import Documents
 import Studies
 import Survival
 import Wording
@@ -241,7 +241,7 @@ struct OverviewDifference {
         func statusSeverity(_ event: Event) -> Int {
             // Role drift is compared separately, by `newDrift`.
             var status = event.status
-            if event.onlyDrifts == true { status = event.isUndecided ? .unknown : .ok }
+            if event.onlyDrifts { status = event.isUndecided ? .unknown : .ok }
             // The default limit follows the node timeout, and the same downtime is no worse against a lower limit.
             let isOverOneLimitOnly = event.downtime.p99.map { p99 in
                 p99 > event.limit && p99 <= max(old.limit, new.limit)
@@ -250,7 +250,7 @@ struct OverviewDifference {
             // Results of earlier releases have no verdict, and count an undecided event as OK.
             if status == .unknown, old.verdict.verdict == nil { status = .ok }
             // "Close to the limit" counts as OK, because a single slow run can make that difference.
-            return ClusterOverview.Status.allCases.firstIndex(of: status == .close ? .ok : status) ?? 0
+            return EventStatus.allCases.firstIndex(of: status == .close ? .ok : status) ?? 0
         }
         if (old.status == .down) != (new.status == .down) { return new.status == .down }
         // More evidence for the same outage is no regression.

@@ -1,14 +1,13 @@
 import ClusterAnswers
 import Dataset
-import FieldChanges
+import Documents
 import Findings
 import Kubernetes
 import Manifests
 import ModelFile
+import PatchFolders
 import Requests
-import Results
 import Rollouts
-import SafeChanges
 import Studies
 import Survival
 import SystemModel
@@ -57,9 +56,10 @@ struct RolloutSurvey {
             if change.summary != nil {
                 study = MergeStudy(from: today, to: versions.new, fields: fields, clients: survey.gate.clients)
             }
-            var (cluster, before, after) = try compare(versions, study, fields, sets: statefulSetNames)
+            let (facts, before, after) = try compare(versions, study, fields, sets: statefulSetNames)
             // `ChangeFolder` refuses for the same obstacle. This line covers a change without a study.
-            if survey.makesPlan { cluster.noPlan = fields.obstacleToPlan }
+            var noPlan: String? = survey.makesPlan ? fields.obstacleToPlan : nil
+            var cost: RolloutResult?
             if survey.makesPlan, let study {
                 guard comparison.folder == nil else {
                     throw UsageError(
@@ -69,11 +69,11 @@ struct RolloutSurvey {
                     comparison.folder = try ChangeFolder(
                         study, change, chart: survey.chart, sides: survey.sides, shards: survey.shards, survey.options)
                 } catch let refusal as NoSafeWay {
-                    cluster.noPlan = refusal.reason
+                    noPlan = refusal.reason
                 }
-                cluster.plan = comparison.folder?.cost
+                cost = comparison.folder?.cost
             }
-            comparison.clusters.append(cluster)
+            comparison.clusters.append(DiffResult.Cluster(facts, headline: facts.headline, plan: cost, noPlan: noPlan))
             reports.old.append(before)
             reports.new.append(after)
         }
@@ -102,7 +102,7 @@ struct RolloutSurvey {
 
     /// Simulates both versions of one cluster after their restarts, and adds the cost of the plan or the plain rollout.
     private func compare(_ versions: EndStates, _ study: MergeStudy?, _ fields: FieldAccount, sets: [String]?) throws
-        -> (cluster: DiffResult.Cluster, before: OverviewReport, after: OverviewReport)
+        -> (facts: ClusterFacts, before: OverviewReport, after: OverviewReport)
     {
         func report(_ paths: [String], _ loaded: LoadedModel) throws -> OverviewReport {
             try DiffSurvey.complete(survey.overviewSurvey(of: change.live + paths).report(of: loaded, sets: sets))
@@ -132,7 +132,7 @@ struct RolloutSurvey {
         } else {
             try diff.addMerge(study, fields, effort)
         }
-        return (diff.result, before, after)
+        return (diff.facts, before, after)
     }
 
     /// Adds notes on how the two sides were derived, and on objects that the change may delete.

@@ -1,6 +1,6 @@
 import Capacity
 import ClusterAnswers
-import Results
+import Documents
 import Wording
 
 /// The limits and breaking points that differ between two versions of a cluster by more than 10 %.
@@ -29,14 +29,14 @@ extension DiffResult.Size {
         let direction: DiffResult.Change.Direction = after > before ? .worse : .better
         let exceedsHardLimit = new.kind == .hard && max(before, after) > 1
         self.init(
-            id: new.name.rawValue, words: new.subject, before: old.map(text) ?? "no limit", after: text(new),
+            id: new.name.rawValue, words: new.subject.text, before: old.map(text) ?? "no limit", after: text(new),
             verdict: exceedsHardLimit ? direction : nil)
     }
 
     /// An event that fails at today's workload has a row of its own, so this one is only information.
     private static func breakingPoint(from old: ClusterOverview, to new: ClusterOverview) -> Self? {
         func nearest(in cluster: ClusterOverview) -> EventLimit? {
-            cluster.breakingPoints?.min { ($0.factor ?? 1) < ($1.factor ?? 1) }
+            cluster.breakingPoints.min { ($0.factor ?? 1) < ($1.factor ?? 1) }
         }
         guard let before = nearest(in: old), let after = nearest(in: new),
             differ(before.factor ?? before.usedMemory, after.factor ?? after.usedMemory)

@@ -1,6 +1,7 @@
 import Assessment
 import Availability
-import Results
+import ClusterAnswers
+import Documents
 import Statistics
 
 /// Compares one yearly figure, such as the downtime, between two versions of a cluster.

@@ -1,8 +1,8 @@
 import ClusterAnswers
+package import Documents
 import Experiments
 import JSON
 import Quantities
-package import Results
 import Scenarios
 import Statistics
 import SystemModel

@@ -1,11 +1,11 @@
 import Assessment
 import ClusterAnswers
+import Documents
 package import Experiments
 import InputFields
 import ModelFile
 import Quantities
 package import Requests
-import Results
 package import Scenarios
 import Studies
 package import SystemModel

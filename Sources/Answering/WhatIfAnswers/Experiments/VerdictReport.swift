@@ -1,6 +1,6 @@
 import ClusterAnswers
+import Documents
 import Experiments
-import Results
 import SystemModel
 
 /// Expectations with their verdicts.

@@ -2,10 +2,10 @@ import Alternatives
 package import Assessment
 import ClusterAnswers
 import ClusterModel
-package import FixChoice
-import Planning
+import Documents
+import Indirection
+package import Planning
 import Requests
-package import Results
 import Statistics
 import Studies
 import Survival
@@ -18,7 +18,7 @@ package struct ChosenFix {
 
     /// Nil if no fix is needed, or none helps.
     let best: Trial?
-    private let event: JudgedEvent
+    @Indirect private var event: JudgedEvent
     private let lab: QuestionLab
     private let trials: [Trial]
     private let costs: [DiffResult.Figure]
@@ -35,18 +35,23 @@ package struct ChosenFix {
     }
 
     package var result: EventFix {
-        var fix: EventFix = best.map(description) ?? EventFix(text: reasonForNone)
-        fix.isNeeded = event.needsFix || best != nil
-        fix.limit = event.limit.inMilliseconds
-        fix.tried = trials.map { trial in
-            let kept: [String] = Self.keptSettings(of: trial.changes)
-            return EventFix.Trial(
-                words: trial.changes.compactMap(\.word), kept: kept.isEmpty ? nil : kept, recovers: trial.recovers,
-                meetsLimit: trial.meetsLimit,
-                downtime: trial.downtime.inMilliseconds, harms: trial.harms?.map(\.id),
-                hasFatalHarm: trial.hasFatalHarm, cost: trial.changes.cost)
+        let limit: Double? = event.limit.inMilliseconds
+        let tried: [EventFix.Trial] = trials.map { trial in
+            EventFix.Trial(
+                words: trial.changes.compactMap(\.word), kept: Self.keptSettings(of: trial.changes),
+                recovers: trial.recovers, meetsLimit: trial.meetsLimit, downtime: trial.downtime.inMilliseconds,
+                harms: trial.harms?.map(\.id), hasFatalHarm: trial.hasFatalHarm, cost: trial.changes.cost)
         }
-        return fix
+        guard let best else {
+            return EventFix(text: reasonForNone, isNeeded: event.needsFix, limit: limit, tried: tried)
+        }
+        return EventFix(
+            words: best.changes.compactMap(\.word),
+            text: "\(title(of: best))\(purpose(ofLastPartOf: best)). \(effect(of: best))",
+            command: lab.asked.command(lab.question.words(with: best.changes)), isNeeded: true, limit: limit,
+            kept: Self.keptSettings(of: best.changes), downtime: best.downtime.inMilliseconds,
+            harms: (best.harms ?? []).map(\.id), exposure: wearOff(of: best)?.exposure, buys: best.changes.buys,
+            drawbacks: drawbacks(of: best), tried: tried)
     }
 
     private static func keptSettings(of changes: [FixChange]) -> [String] {
@@ -90,20 +95,6 @@ package struct ChosenFix {
         return "No change that Rehearse tried \(event.recovers ? "shortens it much" : "prevents this")."
     }
 
-    private func description(of trial: Trial) -> EventFix {
-        var fix = EventFix(
-            words: trial.changes.compactMap(\.word),
-            text: "\(title(of: trial))\(purpose(ofLastPartOf: trial)). \(effect(of: trial))",
-            command: lab.asked.command(lab.question.words(with: trial.changes)))
-        fix.kept = Self.keptSettings(of: trial.changes)
-        fix.downtime = trial.downtime.inMilliseconds
-        fix.harms = (trial.harms ?? []).map(\.id)
-        fix.buys = trial.changes.buys
-        fix.exposure = wearOff(of: trial)?.exposure
-        fix.drawbacks = drawbacks(of: trial)
-        return fix
-    }
-
     func title(of trial: Trial) -> String {
         let parts: [String] = trial.changes.flatMap { part -> [String] in
             switch part {
@@ -128,8 +119,8 @@ package struct ChosenFix {
     private func effect(of trial: Trial) -> String {
         guard let fixed = trial.event else { return "The event then can't happen." }
         guard fixed.damage <= .stuck else { return "The cluster still does not survive the event." }
-        let tail: String = EventEffect.time(fixed.result.downtime.p99.value.inMilliseconds)
-        var writes: String = trial.downtime > 0 ? "stop for \(EventEffect.time(trial.downtime / 1e6))" : "go on"
+        let tail: String = EventTime.precise(fixed.result.downtime.p99.value.inMilliseconds)
+        var writes: String = trial.downtime > 0 ? "stop for \(EventTime.precise(trial.downtime / 1e6))" : "go on"
         if !trial.isWithinLimit, fixed.result.downtime.p99.value > max(event.limit, 1.2 * trial.downtime) {
             writes += ", but for up to \(tail) in slow runs"
         } else if event.recovers, trial.downtime > 0, trial.downtime > 0.7 * event.result.downtime.p50.value {
@@ -146,7 +137,7 @@ package struct ChosenFix {
         // A quicker failover lasts, but a safe placement may not.
         let cured: [FaultKind] =
             trial.changes.contains(.step(.failback)) || trial.changes.buys ? event.result.faults[0].kinds : []
-        return WearOff(in: comparison.year ?? [], afterCuring: cured.map(\.rawValue)) ?? comparison.wearOff
+        return WearOff(in: comparison.year, afterCuring: cured.map(\.rawValue)) ?? comparison.wearOff
     }
 
     /// The damage that a partial fix leaves.
@@ -203,7 +194,7 @@ extension DiffResult.Figure {
         case .resource: "the \(words) goes \(range)"
         case .tradeOff where [Self.survivorsID, Self.resyncSurvivorsID].contains(id):
             "the surviving servers get \(after.isDown == true ? "overloaded" : verdict == .worse ? "slower" : "faster")"
-        case .tradeOff: "\(words) go \(range)"
+        case .tradeOff: "\(words) \(after.effect ?? "go \(range)")"
         }
     }
 }

@@ -1,11 +1,11 @@
 import Alternatives
 package import Assessment
 import ClusterAnswers
-import FixChoice
+import Documents
+import Indirection
 import ModelFile
 import Planning
 package import Requests
-import Results
 import Survival
 import SystemModel
 
@@ -17,7 +17,7 @@ package final class QuestionLab: FixLab {
         fileprivate let side: WhatIfSide
         fileprivate let assessment: Assessment
         /// Set once all events were compared.
-        fileprivate(set) var comparison: DiffResult.Cluster?
+        fileprivate(set) var comparison: ClusterFacts?
         fileprivate var results: WhatIfSide.Results?
         /// It has the runs of the event so far.
         fileprivate var screening: Assessment?
@@ -31,10 +31,10 @@ package final class QuestionLab: FixLab {
 
     /// The comparison of a change that the user has asked about.
     package struct UsersChange {
-        let alternative: AlternativeCluster
-        let today: WhatIfSide.Results
-        let results: WhatIfSide.Results
-        let comparison: DiffResult.Cluster
+        @Indirect private(set) var alternative: AlternativeCluster
+        @Indirect private(set) var today: WhatIfSide.Results
+        @Indirect private(set) var results: WhatIfSide.Results
+        @Indirect private(set) var comparison: ClusterFacts
     }
 
     let asked: AskedCluster
@@ -156,14 +156,14 @@ package final class QuestionLab: FixLab {
             baselines[1] = try allEvents(of: repaired, asked.assessment(of: repaired))
         }
         if let today = today(ifRestoredBy: cluster) { baselines = [today] }
-        let comparisons: [DiffResult.Cluster] = try baselines.compactMap(\.self).map { baseline throws(Interrupted) in
-            try ClusterDiff(from: baseline.diffSide, to: fixed.diffSide, gate: asked.gate).result
+        let comparisons: [ClusterFacts] = try baselines.compactMap(\.self).map { baseline throws(Interrupted) in
+            try ClusterDiff(from: baseline.diffSide, to: fixed.diffSide, gate: asked.gate).facts
         }
-        var comparison: DiffResult.Cluster = comparisons[0]
+        var comparison: ClusterFacts = comparisons[0]
         let known: [String] = (comparison.regressions + (change?.comparison.regressions ?? [])).map(\.id)
         for other in comparisons.dropFirst() {
             let further: [DiffResult.Figure] = other.regressions.filter { !known.contains($0.id) }
-            comparison.figures? += further
+            comparison.figures += further
             comparison.changes.insert(contentsOf: other.changes.filter { further.map(\.id).contains($0.id) }, at: 0)
         }
         cluster.comparison = comparison
@@ -194,9 +194,4 @@ package final class QuestionLab: FixLab {
         guard let results = try? side.simulate(with: survey, sets: asked.sets) else { throw Interrupted() }
         return results
     }
-}
-
-extension DiffResult.Cluster {
-    /// The rows that get worse, or become undecided.
-    var regressions: [DiffResult.Figure] { (figures ?? []).filter { [.worse, .undecided].contains(standing(of: $0)) } }
 }

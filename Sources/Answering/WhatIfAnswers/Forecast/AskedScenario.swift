@@ -1,7 +1,7 @@
 import Assessment
-import FixChoice
 package import ModelFile
 import ModelSources
+import Planning
 package import Requests
 import SavedText
 import Scenarios

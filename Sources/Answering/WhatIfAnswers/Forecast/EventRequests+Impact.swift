@@ -1,6 +1,6 @@
 import Capacity
 import ClusterModel
-import Results
+import Documents
 import SystemModel
 
 extension EventRequests {

@@ -8,10 +8,7 @@ import Wording
 
 /// Explanations of a forecast that answers another question than the user may expect.
 extension ForecastReport {
-    var caveats: [String]? {
-        let sentences: [String] = [clientsOfCut].compactMap(\.self) + cautions
-        return sentences.isEmpty ? nil : sentences
-    }
+    var caveats: [String] { [clientsOfCut].compactMap(\.self) + cautions }
 
     var cautions: [String] {
         [emptyWorkers, idleServers].compactMap(\.self) + (ReplicationLagText(scenario, in: model)?.sentences ?? [])

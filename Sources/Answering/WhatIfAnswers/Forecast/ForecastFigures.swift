@@ -1,9 +1,9 @@
 import ClusterAnswers
+import Documents
 import Experiments
 import Kubernetes
 import Quantities
 import Requests
-import Results
 import Statistics
 import SystemModel
 
@@ -68,7 +68,7 @@ extension ForecastReport {
         return [
             RunResult.RelatedQuestion(
                 question: "What if only the server process crashes and its container restarts?",
-                command: CommandText.followUp("restart", modelPath, modelOverrides))
+                command: CommandText.followUp("what-if", modelPath + ["kill-master", "for=2s,6s"], modelOverrides))
         ]
     }
 

@@ -1,11 +1,10 @@
 import Assessment
 package import ClusterAnswers
 import ClusterModel
+package import Documents
 import Experiments
 import Indirection
 import RedisCluster
-package import Results
-import SceneCapture
 import Studies
 package import SystemModel
 

@@ -2,10 +2,10 @@ import Alternatives
 import Assessment
 import ClusterAnswers
 import ClusterModel
+import Documents
 import Experiments
 import Quantities
 import RedisCluster
-package import Results
 import Statistics
 import Studies
 import Survival
@@ -25,12 +25,14 @@ extension ForecastReport {
         let outages = RunResult.Outages(
             anySlot: downtime(forecast.anySlotUnserved, \.anySlotUnserved),
             worstSlot: downtime(forecast.worstSlotUnserved, \.worstSlotUnserved))
-        var result = RunResult(
+        return RunResult(
             header: envelope.header, model: model.name, scenario: scenario.name, seed: UInt64(seed),
             replications: forecast.runCount, engine: model.engine.rawValue, question: scenario.question,
             parameters: OrderedMap(scenario.parameters.map { ($0.name, $0.value) }), set: overrides,
-            horizon: scenario.horizon.inMilliseconds, defaultLimit: defaultLimit, probabilities: probabilities,
-            outage: outages,
+            horizon: scenario.horizon.inMilliseconds, defaultLimit: defaultLimit,
+            verdict: verdict.map { VerdictValue($0.verdict) }, status: verdict?.status, harm: verdict?.harm,
+            assumedWorkers: assumedWorkers, diagnosis: verdict?.diagnosis, fix: advice?.fix, next: advice?.next,
+            remarks: advice?.remarks, probabilities: probabilities, outage: outages,
             obstacles: forecast.obstacles.map { .init(why: $0.obstacle.rawValue, share: share($0.share)) },
             shards: shards,
             figures: FigureSpreads { figure in
@@ -42,26 +44,12 @@ extension ForecastReport {
             work: maintenanceDuration.map { .init(name: $0.work.name, takes: DurationSummary($0.length)) },
             end: finalStates.map(finalPlacement), drift: drift.map { RoleDrift($0, model) },
             advice: envelope.advice(change), picture: picture, intervention: intervention.map { OperatorAction($0) },
-            precision: precision.map { PrecisionOutcome($0) },
-            expectations: verdicts.isEmpty ? nil : verdicts.map(VerdictReport.outcome), observed: observed?.incident,
+            repair: repair.map(RepairAdvice.init), precision: precision.map { PrecisionOutcome($0) },
+            expectations: verdicts.map(VerdictReport.outcome), observed: observed?.incident,
             sensitivity: sensitivity?.table, minReplicas: minReplicas, keys: dataset,
-            drawn: isPlacementDrawn ? true : nil,
+            requests: requests, drawn: isPlacementDrawn,
             stagesMean: meaningOfStages, caveats: caveats, noFailover: verdict?.diagnosis.noFailover,
-            interrupted: isInterrupted ? true : nil, provenance: envelope.provenance)
-        result.verdict = verdict.map { VerdictValue($0.verdict) }
-        result.diagnosis = verdict?.diagnosis
-        result.repair = repair.map(RepairAdvice.init)
-        result.fix = advice?.fix
-        result.next = advice?.next
-        result.remarks = advice?.remarks
-        result.status = verdict?.status
-        result.harm = verdict?.harm
-        if verdict?.result.faults.flatMap(\.kinds).contains(where: \.dependsOnPlacement) == true {
-            result.assumedWorkers = model.assumedWorkerCount
-        }
-        result.requests = requests
-        result.network = network
-        return result
+            network: network, interrupted: isInterrupted, provenance: envelope.provenance)
     }
 
     // MARK: Fields that only some results have
@@ -70,6 +58,12 @@ extension ForecastReport {
     private var defaultLimit: Double? {
         let limits = Set(scenario.events(in: model).map { $0.defaultLimit(in: model) })
         return limits.count == 1 ? limits.first?.inMilliseconds : nil
+    }
+
+    /// Nil unless the event depends on the placement.
+    private var assumedWorkers: Int? {
+        let kinds: [FaultKind] = verdict?.result.faults.flatMap(\.kinds) ?? []
+        return kinds.contains(where: \.dependsOnPlacement) ? model.assumedWorkerCount : nil
     }
 
     /// `min-replicas-to-write`; nil if it is disabled.

@@ -1,9 +1,9 @@
 import ClusterAnswers
 import ClusterModel
+package import Documents
 import Experiments
 package import JSON
 import Quantities
-package import Results
 import Statistics
 
 /// A forecast's rows: CSV, and the samples of JSON and YAML. Each row is made when it is written, because there may be

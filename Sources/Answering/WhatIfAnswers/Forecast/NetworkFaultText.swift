@@ -1,6 +1,6 @@
 import ClusterModel
+import Documents
 import Requests
-import Results
 import Statistics
 import Studies
 import SystemModel

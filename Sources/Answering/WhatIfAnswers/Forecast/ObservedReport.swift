@@ -1,7 +1,7 @@
 import ClusterAnswers
+import Documents
 import Experiments
 import Quantities
-import Results
 import Statistics
 import SystemModel
 

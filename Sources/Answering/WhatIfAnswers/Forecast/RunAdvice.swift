@@ -1,12 +1,11 @@
 import Assessment
 import ClusterAnswers
 import ClusterModel
+import Documents
 import Experiments
-import FixChoice
 import ModelFile
 import Planning
 import Requests
-import Results
 import Statistics
 import Studies
 import Survival
@@ -66,8 +65,9 @@ struct RunAdvice {
             remarks.append(AnswerNote(.but, text))
         }
         if fix?.isNeeded == false, report.table.count > SampleSize(report.model).runCount, report.showsTrouble {
-            fix?.text = "Only rare runs fail or exceed the limit. Comparing fixes for them takes more runs."
-            fix?.isNeeded = true
+            fix = EventFix(
+                text: "Only rare runs fail or exceed the limit. Comparing fixes for them takes more runs.",
+                isNeeded: true, limit: fix?.limit, tried: fix?.tried ?? [])
             let runs: [String] = ["--runs", "\(report.table.count)"] + options.seedArguments
             next = asked.input.followUp("what-if", scenario.question.words + runs)
         }

@@ -1,13 +1,12 @@
 import Assessment
 import ClusterAnswers
 import ClusterModel
+import Documents
 package import Experiments
 import ModelFile
 package import Planning
 package import Requests
-import Results
 import Scenarios
-import SceneCapture
 import Statistics
 import Studies
 import SystemModel

@@ -1,8 +1,8 @@
 import Assessment
 import ClusterAnswers
 import ClusterModel
+import Documents
 import Experiments
-import Results
 import Statistics
 import Studies
 import Survival
@@ -51,7 +51,7 @@ struct RunVerdict {
 
     private var foundHarm: Harm? { verdict.harm ?? result.runs.harm }
 
-    var status: ClusterOverview.Status {
+    var status: EventStatus {
         guard let foundHarm else { return verdict.isSurvival ? .ok : .unknown }
         return OverviewEvent.Problem(foundHarm, downtime: 0).isDown ? .down : .warn
     }

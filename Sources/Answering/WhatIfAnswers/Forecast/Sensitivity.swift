@@ -1,8 +1,8 @@
 import ClusterAnswers
+import Documents
 import Experiments
 import ModelFile
 import Requests
-import Results
 import Statistics
 
 /// Finds the estimated setting of the environment, such as a latency, that affects a forecast most. It halves and

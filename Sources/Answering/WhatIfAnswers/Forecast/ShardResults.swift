@@ -1,5 +1,5 @@
 import ClusterAnswers
-import Results
+import Documents
 import Studies
 
 extension ShardRecovery {

@@ -2,11 +2,11 @@ import Alternatives
 import Assessment
 import Capacity
 import ClusterAnswers
+import Documents
 import Indirection
 import ModelFile
 import Planning
 import Requests
-import Results
 import SavedText
 import Survival
 import SystemModel
@@ -18,11 +18,23 @@ import Wording
 /// The initializer applies the settings, and `addSteps` then applies the steps. If the resulting cluster can't run,
 /// `description.obstacle` says why, and `WhatIfSurvey` does not simulate it.
 struct AlternativeCluster {
+    /// The change as it was understood. `DiffResult.Alternative` describes the fields.
+    struct Description {
+        let label: String
+        let shared: [String]
+        var settings: [DiffResult.Alternative.Setting]
+        let assumptions: [String]
+        let events: [String]
+        var obstacle: String?
+
+        var shortLabel: String { DiffResult.Alternative.shortened(label) }
+    }
+
     private(set) var settings: [Setting]
     @Indirect private(set) var draft: InputDraft
     /// The changed cluster, or today's if the changed input can't be read.
     @Indirect private(set) var loaded: LoadedModel
-    private(set) var description: DiffResult.Alternative
+    private(set) var description: Description
     /// The steps as a folder; nil if there are none.
     @Indirect private(set) var patch: PlannedPatch?
     private(set) var fixes: [Proposal] = []
@@ -61,13 +73,12 @@ struct AlternativeCluster {
         if question.takesPlan { stepNames.append("the plan") }
         // If the question has several alternatives, each is labelled with only the words in which they differ.
         let labelWords = alternative.varied.isEmpty ? alternative.typed + stepNames : alternative.varied
-        description = DiffResult.Alternative(
+        description = Description(
             label: labelWords.joined(separator: " "),
+            shared: alternative.varied.isEmpty
+                ? [] : alternative.typed.filter { !alternative.varied.contains($0) } + stepNames,
             settings: settings.map { .init(name: $0.label, before: $0.before, after: $0.after) },
             assumptions: draft.assumptions, events: question.chains.map(\.text))
-        if !alternative.varied.isEmpty {
-            description.shared = alternative.typed.filter { !alternative.varied.contains($0) } + stepNames
-        }
         loaded = today
         guard !settings.isEmpty else { return }
         do throws(ModelError) { loaded = try self.input.read() } catch {

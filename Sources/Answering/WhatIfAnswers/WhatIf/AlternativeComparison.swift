@@ -2,10 +2,11 @@ import Alternatives
 import Assessment
 import ClusterAnswers
 import Dataset
-import FixChoice
+import Documents
+import Indirection
 import ModelFile
+import Planning
 import Requests
-import Results
 import Studies
 import Survival
 import SystemModel
@@ -13,11 +14,11 @@ import Wording
 
 /// Compares one simulated alternative of `what-if` with today's cluster, which is in `tradeOffs.today`.
 struct AlternativeComparison {
-    let alternative: AlternativeCluster
-    let sides: (old: WhatIfSide, new: WhatIfSide)
-    let results: WhatIfSide.Results
-    let tradeOffs: TradeOffs
-    let gate: DiffGate
+    @Indirect private(set) var alternative: AlternativeCluster
+    @Indirect private(set) var sides: (old: WhatIfSide, new: WhatIfSide)
+    @Indirect private(set) var results: WhatIfSide.Results
+    @Indirect private(set) var tradeOffs: TradeOffs
+    @Indirect private(set) var gate: DiffGate
     /// Today's side has safe roles in place of the real ones.
     let hasRepairedBaseline: Bool
     /// A plan states the cost of its own rollout.
@@ -26,6 +27,7 @@ struct AlternativeComparison {
     private var question: WhatIfQuestion { sides.new.question }
     private var askedIDs: [String] { alternative.description.events }
     private var today: WhatIfSide.Results { tradeOffs.today }
+    private var consequences: Consequences { Consequences(today: today, alternative: results) }
 
     private var descriptions: EventDescriptions {
         EventDescriptions(
@@ -34,31 +36,37 @@ struct AlternativeComparison {
     }
 
     /// The figures, their causes and the headline. `NextStep` draws the advice from them.
-    func cluster() throws(Interrupted) -> DiffResult.Cluster {
+    func compare() throws(Interrupted) -> ComparedAlternative {
         let finished = results.report.study.assessment.effort.finishedResults(
             of: { (question.hasChange ? LoadFigures(results, near: tradeOffs.load) : nil, try difference()) },
             and: { try tradeOffs.figures(with: results) })
         guard let (load, diff) = finished.0, let tradeOffFigures = finished.1 else { throw Interrupted() }
-        var cluster: DiffResult.Cluster = diff.result
+        var facts: ClusterFacts = diff.facts
         // Keep today's name: a generated name may include the number of StatefulSets, which the change can alter.
-        cluster.name = sides.old.loaded.model.name
-        cluster.figures = (cluster.figures ?? []).map(descriptions.described) + tradeOffFigures
-        let repairs: [RepairAdvice] = askedIDs.compactMap { results.events[$0]?.repair }
-        if !repairs.isEmpty { cluster.repairs = repairs }
-        let headline = WhatIfHeadline(today: today, alternative: results)
-        var remarks: [AnswerNote] = try remarks(on: cluster, problem: headline.problem)
-        cluster.notes = remarks.map(\.text)
-        if let load { remarks += addLoad(load, to: &cluster) }
-        cluster.alternative = description(with: cluster.changes, remarks: remarks)
-        let changed: [DiffResult.Figure] = (cluster.figures ?? []).filter { $0.kind == .event && $0.differs }
+        facts.name = sides.old.loaded.model.name
+        facts.figures = facts.figures.map(descriptions.described) + tradeOffFigures
+        facts.repairs = askedIDs.compactMap { results.events[$0]?.repair }
+        var remarks: [AnswerNote] = try remarks(on: facts)
+        facts.notes = remarks.map(\.text)
+        if let load { remarks += addLoad(load, to: &facts) }
+        facts.assumedWorkers = assumedWorkers(for: facts)
+        let caveats: ComparedAlternative.Caveats = caveats(on: facts, after: remarks)
+        let headline = WhatIfHeadline(
+            change: alternative.description, facts: facts, consequences: consequences,
+            lacksEvidence: !caveats.missing.isEmpty)
+        return ComparedAlternative(
+            alternative: alternative, facts: facts, headline: "\(facts.name): \(headline.text).", caveats: caveats,
+            sides: (today, results))
+    }
+
+    /// Nil unless the named events, or else those that change, depend on the placement.
+    private func assumedWorkers(for facts: ClusterFacts) -> Int? {
+        let changed: [DiffResult.Figure] = facts.figures.filter { $0.kind == .event && $0.differs }
         let faults: [Fault] = (askedIDs.isEmpty ? changed.map(\.id) : askedIDs).flatMap {
             results.events[$0]?.result.faults ?? []
         }
-        if faults.flatMap(\.kinds).contains(where: \.dependsOnPlacement) {
-            cluster.assumedWorkers = sides.new.loaded.model.assumedWorkerCount
-        }
-        cluster.headline = "\(cluster.name): \(headline.text(of: cluster))."
-        return cluster
+        guard faults.flatMap(\.kinds).contains(where: \.dependsOnPlacement) else { return nil }
+        return sides.new.loaded.model.assumedWorkerCount
     }
 
     private func difference() throws(Interrupted) -> ClusterDiff {
@@ -76,19 +84,16 @@ struct AlternativeComparison {
         return diff
     }
 
-    private func remarks(on cluster: DiffResult.Cluster, problem: StandingProblem?) throws(Interrupted) -> [AnswerNote]
-    {
+    private func remarks(on facts: ClusterFacts) throws(Interrupted) -> [AnswerNote] {
         var causes: [AnswerNote] = NFSWaits.notes(on: sides.new.loaded.model, comparedWith: sides.old.loaded.model)
-        if let problem,
-            !cluster.eventsToExplain.prefix(1).contains(where: {
-                $0.after.diagnosis.map { $0.cause == problem.source?.cause || $0.text.contains(problem.cause) } == true
-            })
-        {
-            let text: String = problem.source.map { "\($0.event): \(problem.cause)." } ?? Phrase.sentence(problem.cause)
-            causes.insert(AnswerNote(.why, text), at: 0)
+        if let problem = consequences.problem {
+            let isExplained: Bool = facts.worseEvents.prefix(1).contains {
+                $0.after.diagnosis?.cause == problem.causeID
+            }
+            if !isExplained { causes.insert(AnswerNote(.why, problem.explanation), at: 0) }
         }
-        var cautions: [String?] = sides.new.lagNotes(with: results) + (cluster.notes ?? [])
-        if !makesPlan { cautions.append(Consequences(today: today, alternative: results).transition(by: alternative)) }
+        var cautions: [String?] = sides.new.lagNotes(with: results) + facts.notes
+        if !makesPlan { cautions.append(consequences.transition(by: alternative)) }
         // If both sides are caches, a row shows when they begin to evict.
         if today.diffSide.overview.cache == nil { cautions.append(results.diffSide.overview.cache) }
         if alternative.hasSaferRoles, !hasRepairedBaseline {
@@ -96,7 +101,7 @@ struct AlternativeComparison {
         }
         let shownIDs: [String] =
             askedIDs.isEmpty
-            ? cluster.changes.filter { $0.becomesUndecided != true }.map(\.id) : askedIDs.flatMap(parts)
+            ? facts.changes.filter { !$0.becomesUndecided }.map(\.id) : askedIDs.flatMap(parts)
         let libraries = ClientForecasts(results.report.study.assessment, named: gate.clients)
         var clients: AnswerNote? = try libraries.note(about: shownIDs)
         if clients == nil, let event = results.onlyEvent {
@@ -137,67 +142,41 @@ struct AlternativeComparison {
             + clauses.map { AssumedClause($0) }
     }
 
-    private func description(with changes: [DiffResult.Change], remarks: [AnswerNote]) -> DiffResult.Alternative {
-        var description: DiffResult.Alternative = alternative.description
+    private func caveats(on facts: ClusterFacts, after remarks: [AnswerNote]) -> ComparedAlternative.Caveats {
         var needs: [MissingEvidence] = results.report.study.events.flatMap(\.verdict.needs)
         if !askedIDs.isEmpty {
-            description.otherRegressions = changes.filter {
-                $0.verdict == .worse && $0.accepted == nil && !askedIDs.contains($0.id)
-            }
-            needs = (askedIDs + description.otherRegressions.map(\.id)).flatMap {
+            needs = (askedIDs + facts.otherRegressions.map(\.id)).flatMap {
                 results.events[$0]?.judged.line.verdict.needs ?? []
             }
         }
         let evidence: MissingEvidenceText = results.report.evidence
         let missing: [MissingEvidence] = MissingEvidence.allCases.filter(needs.contains)
-        description.peak = peak
-        description.assumptions = assumptions.map(\.text).distinct
-        description.missing = evidence.joined(missing).map(\.text)
         // A limit that the change exceeds is the answer's cause, so the note on it only repeats that.
-        let isRepeated: Bool =
-            missing == [.capacity] && Consequences(today: today, alternative: results).exceededLimit != nil
+        let isRepeated: Bool = missing == [.capacity] && consequences.exceededLimit != nil
         let unknown: AnswerNote? = evidence.note(on: missing).map { isRepeated ? $0.routine : $0 }
-        description.remarks = remarks + assumptions.map(\.note) + [unknown].compactMap(\.self)
-        return description
+        return ComparedAlternative.Caveats(
+            assumptions: assumptions.map(\.text).distinct, missing: evidence.joined(missing).map(\.text),
+            remarks: remarks + assumptions.map(\.note) + [unknown].compactMap(\.self), peak: peak)
     }
 
     /// Adds the rows about load, which come first if the question is about load. Returns the remarks on them.
-    private func addLoad(_ load: LoadFigures, to cluster: inout DiffResult.Cluster) -> [AnswerNote] {
+    private func addLoad(_ load: LoadFigures, to facts: inout ClusterFacts) -> [AnswerNote] {
         let before: LoadFigures = tradeOffs.load
         let figures: [DiffResult.Figure] = before.figures(with: load)
-        let others = (cluster.figures ?? []).map { before.ignoringNoise(in: $0, comparedWith: load) }
-        cluster.figures = question.isAboutLoad ? figures + others : others + figures
-        if var missedTarget = before.missedTarget(in: load) {
-            missedTarget.accepted = gate.reason(forAccepting: missedTarget.id)
-            cluster.changes.insert(missedTarget, at: 0)
+        let others = facts.figures.map { before.ignoringNoise(in: $0, comparedWith: load) }
+        facts.figures = question.isAboutLoad ? figures + others : others + figures
+        if let missedTarget = before.missedTarget(in: load) {
+            facts.changes.insert(gate.accepting(missedTarget), at: 0)
         }
         guard
             let note = before.note(
                 on: figures, of: load, isAsked: question.isAboutLoad, baseline: peak != nil ? "at the peak" : "today")
         else { return [] }
-        cluster.notes?.insert(note, at: 0)
+        facts.notes.insert(note, at: 0)
         return [
             before.missesTarget
                 ? AnswerNote(.but, note)
                 : figures.isEmpty && askedIDs.isEmpty ? AnswerNote(.assumed, note) : AnswerNote(.assumed, note).routine
         ]
-    }
-}
-
-/// An alternative with its comparison.
-struct ComparedAlternative {
-    let alternative: AlternativeCluster
-    let cluster: DiffResult.Cluster
-    /// Nil if it can't run.
-    let sides: (today: WhatIfSide.Results, changed: WhatIfSide.Results)?
-}
-
-extension ComparedAlternative {
-    /// The result has no figures, and the obstacle is in its description.
-    init(impossible alternative: AlternativeCluster, name: String) {
-        var cluster = DiffResult.Cluster(name: name, headline: "", rest: "", changes: [], unchanged: 0, stillDown: 0)
-        cluster.alternative = alternative.description
-        cluster.headline = "\(name): \(WhatIfHeadline().text(of: cluster))."
-        self.init(alternative: alternative, cluster: cluster, sides: nil)
     }
 }

@@ -1,10 +1,10 @@
 import Assessment
 import ClusterAnswers
 import ClusterModel
-import FixChoice
+import Documents
 import Indirection
+import Planning
 import Requests
-import Results
 import Statistics
 import Studies
 import Survival

@@ -1,6 +1,6 @@
 import Capacity
 import ClusterAnswers
-import Results
+import Documents
 import SystemModel
 import Wording
 

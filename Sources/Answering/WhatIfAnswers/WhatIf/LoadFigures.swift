@@ -2,9 +2,9 @@ import Assessment
 import Capacity
 import ClusterAnswers
 import DiscreteEvent
+import Documents
 import ModelFile
 import RedisCluster
-import Results
 import Studies
 import SystemModel
 import Wording
@@ -86,7 +86,7 @@ struct LoadFigures {
     /// coarse to tell them apart. Other rows stay as they are.
     func ignoringNoise(in figure: DiffResult.Figure, comparedWith other: LoadFigures) -> DiffResult.Figure {
         guard figure.id == Figure.firstLimitID, let old = requests?.limit, let new = other.requests?.limit,
-            figure.before.detail == old.limit.subject, figure.after.detail == new.limit.subject,
+            figure.before.detail == old.limit.subject.text, figure.after.detail == new.limit.subject.text,
             old.isExceeded == new.isExceeded, max(old.factor, new.factor) <= 1.05 * min(old.factor, new.factor)
         else { return figure }
         // Another rate of growth changes the date, but not the factor.

@@ -1,7 +1,7 @@
 import ClusterModel
 import DiscreteEvent
+import Documents
 import RedisCluster
-import Results
 import SystemModel
 import Wording
 

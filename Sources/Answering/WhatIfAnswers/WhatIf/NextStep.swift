@@ -3,11 +3,11 @@ import Assessment
 import Capacity
 import ClusterAnswers
 import ClusterModel
-import FixChoice
+import Documents
 import ModelFile
 import Planning
+import RedisCluster
 import Requests
-import Results
 import Studies
 import Survival
 import SystemModel
@@ -17,21 +17,22 @@ import Wording
 struct NextStep {
     var fix: EventFix?
     var command: String?
-    /// Of a list of values, the index of the one that the command follows.
-    var chosen: Int?
 
-    /// One for each alternative. Of a list of values, the last has the advice on the whole list.
+    /// One for each alternative. Of a list of values, the last has the advice on the whole list, and `chosen` is the
+    /// index of the value that its command follows.
     static func all(after compared: [ComparedAlternative], _ question: WhatIfQuestion, _ asked: AskedCluster) throws
-        -> [NextStep?]
+        -> (steps: [NextStep?], chosen: Int?)
     {
         let advisers: [Adviser] = compared.map { Adviser(compared: $0, question: question, asked: asked) }
-        guard compared.count > 1 else { return [try advisers[0].step()] }
+        guard compared.count > 1 else { return ([try advisers[0].step()], nil) }
         let choice = ValueChoice(
-            compared.map(\.cluster), isChoice: question.changes.allSatisfy { $0.values.count == 1 || $0.isChoice })
+            compared, isChoice: question.changes.allSatisfy { $0.values.count == 1 || $0.isChoice },
+            variesTimeout: question.changes.count == 1
+                && Set(compared.map(\.alternative.loaded.model.conf.nodeTimeout)).count > 1)
         let command: String? =
             advisers[choice.index].pastObstacle?.command ?? asked.command(compared[choice.index].alternative.words)
-        let advice = NextStep(fix: EventFix(text: choice.text), command: command, chosen: choice.index)
-        return advisers.dropLast().map(\.pastObstacle) + [advice]
+        let advice = NextStep(fix: EventFix(text: choice.text), command: command)
+        return (advisers.dropLast().map(\.pastObstacle) + [advice], choice.index)
     }
 }
 
@@ -48,7 +49,7 @@ private struct Adviser {
     let asked: AskedCluster
 
     private var alternative: AlternativeCluster { compared.alternative }
-    private var cluster: DiffResult.Cluster { compared.cluster }
+    private var cluster: ClusterFacts { compared.facts }
     /// Other commands take settings, but no steps of a plan.
     private var hasSteps: Bool { alternative.patch != nil }
 
@@ -60,9 +61,8 @@ private struct Adviser {
         let other: NextStep? = againstHarm(changed.report) ?? againstWearOff ?? aboutLoad(changed.report)
         var advice: EventFix? = fix ?? other?.fix
         // An event that needs no fix matters less than the harm that the change does elsewhere.
-        if fix?.isNeeded == false, let text = other?.fix?.text {
-            advice?.text = text
-            advice?.isNeeded = nil
+        if let fix, fix.isNeeded == false, let text = other?.fix?.text {
+            advice = EventFix(text: text, limit: fix.limit, tried: fix.tried)
         }
         return NextStep(fix: advice, command: other?.command ?? closerLook(at: changed.onlyEvent?.judged))
     }
@@ -74,7 +74,7 @@ private struct Adviser {
             alternative: alternative, today: today, results: changed, comparison: cluster)
         let lab = QuestionLab(
             asked, question, unfixed: changed.report.study.assessment, change: question.hasChange ? change : nil)
-        return try asked.showing({ cluster.headline }, during: { try ChosenFix(for: event, in: lab)?.result })
+        return try asked.showing({ compared.headline }, during: { try ChosenFix(for: event, in: lab)?.result })
     }
 
     /// Nil if the alternative can run, or if nothing is known to help.
@@ -113,7 +113,7 @@ private struct Adviser {
             // A fix that the user is trying has named this harm already.
             let advice: String? =
                 choices.count == 1 && question.changes.count == 1 && !hasSteps
-                    && cluster.figures?.contains { $0.verdict == .better && $0.kind != .tradeOff } != true
+                    && cluster.figures.contains { $0.verdict == .better && $0.kind != .tradeOff } != true
                 ? "Unless you need this change, \(choices[0].adviceToKeep)." : nil
             let other: DiffResult.Figure? =
                 alternative.description.events == [event.id] ? worse.dropFirst().first : event
@@ -125,13 +125,23 @@ private struct Adviser {
         if cluster.newFindings?.contains(where: { $0.severity != .note }) == true {
             return NextStep(nil, alternative.command("check"))
         }
-        return costs.lazy.compactMap(Self.study).first.map { NextStep(nil, alternative.command($0)) }
+        return costs.lazy.compactMap(study).first.map { NextStep(nil, $0) }
     }
 
     /// The command that compares the remedies for a figure; nil if there is nothing to compare.
-    private static func study(of figure: DiffResult.Figure) -> String? {
-        if figure.kind == .year { return "availability" }
-        return [DiffResult.Figure.lostWritesID: "losses", DiffResult.Figure.falseFailoversID: "tradeoff"][figure.id]
+    private func study(of figure: DiffResult.Figure) -> String? {
+        if figure.kind == .year { return alternative.command("availability") }
+        if figure.id == DiffResult.Figure.falseFailoversID {
+            // Another timeout is compared with today's, and any other change stays in place.
+            let words: [String] = ["timeout=2s,5s,15s"]
+            let changesTimeout: Bool =
+                compared.sides?.today.report.loaded.model.conf.nodeTimeout != alternative.loaded.model.conf.nodeTimeout
+            return changesTimeout ? asked.command(words) : alternative.command("what-if", words)
+        }
+        guard figure.id == DiffResult.Figure.lostWritesID, !alternative.loaded.model.environment.clientsWait else {
+            return nil
+        }
+        return alternative.command("what-if", ["wait=1"] + question.chains.flatMap(\.words))
     }
 
     /// The next step that keeps a placement safe, if the cluster can take it.
@@ -165,7 +175,7 @@ private struct Adviser {
             return alternative.command(
                 "timeline", words + ["--run", "\(run.outcome.runNumber)"] + asked.options.seedArguments)
         }
-        let events: [DiffResult.Figure] = question.chains.count > 1 ? cluster.askedEvents : cluster.figures ?? []
+        let events: [DiffResult.Figure] = question.chains.count > 1 ? cluster.askedEvents : cluster.figures
         let worst: DiffResult.Figure? = events.filter {
             $0.after.diagnosis != nil && alternative.description.events != [$0.id]
         }

@@ -1,6 +1,6 @@
 import Assessment
 import ClusterModel
-import Results
+import Documents
 import SystemModel
 import Wording
 

@@ -3,14 +3,15 @@ import Assessment
 import ClusterAnswers
 import ClusterModel
 import DiscreteEvent
+import Documents
 import ModelFile
 import Parallelism
 import Quantities
 import RedisCluster
-import Results
 import Runbook
 import Statistics
 import Studies
+import Survival
 import SystemModel
 import Wording
 
@@ -54,7 +55,7 @@ struct TradeOffs {
         }
         let figures: [Figure?] = [
             try falseFailovers(with: other), shardsDown(with: other),
-            eventWithLostWrites.flatMap { lostWrites(in: $0, with: other) },
+            eventWithLostWrites.flatMap { lostWrites(in: $0, with: other) }, unconfirmedWrites(with: other),
             countFigure(Self.tiedPodsID, .tradeOff, "pods tied to their worker", \.podsTiedToWorkers),
             countFigure("workers", .resource, "workers to run", \.workerCount),
             countFigure("servers", .resource, "servers to run", \.shape.nodes),
@@ -155,6 +156,25 @@ struct TradeOffs {
             Figure.lostWritesID, asked == [event] ? "lost writes" : "lost writes in \(event)",
             from: before.value.rounded(), to: after.value.rounded(), differs: Self.differ(before, after, by: 1)
         ).explained(by: after.value.rounded() > 0 ? cause : nil)
+    }
+
+    /// The price of WAIT: clients can't finish their writes while a shard has no replica. Nil if no side uses WAIT.
+    private func unconfirmedWrites(with other: WhatIfSide.Results) -> Figure? {
+        let waits: [Bool] = [today, other].map(\.report.loaded.model.environment.clientsWait)
+        let id: String = asked.first ?? FaultKind.freeze.rawValue
+        guard waits.contains(true), let old = today.events[id], let new = other.events[id] else { return nil }
+        let cells: [Figure.Cell] = zip([old, new], waits).map { event, waits in
+            guard waits else { return Figure.Cell(text: "no WAIT", value: 0) }
+            let time: Double? = UnconfirmedWrites.duration(in: event.result, event.assessment).inMilliseconds
+            let text: String = time.map(EventTime.precise) ?? "until a replica is back"
+            return Figure.Cell(
+                text: text, value: time, effect: time == nil ? text : "for \(text)",
+                detail: "WAIT adds a round trip to each write, and fails while a shard has no replica in sync")
+        }
+        let verdict: DiffResult.Change.Direction? = waits[0] == waits[1] ? nil : waits[1] ? .worse : .better
+        return Figure(
+            id: "unconfirmedWrites", kind: .tradeOff, words: "WAIT fails in \(id)", before: cells[0], after: cells[1],
+            differs: cells[0].text != cells[1].text, verdict: verdict)
     }
 
     private func eventWhoseLostWritesChangeMost(in alternatives: [WhatIfSide.Results]) -> String? {

@@ -1,4 +1,7 @@
-import Results
+import Documents
+import Indirection
+import Studies
+import Survival
 import Wording
 
 /// The conclusion from a list of values: the one to choose, or the cost on which the choice depends.
@@ -9,20 +12,48 @@ struct ValueChoice {
 
     private struct Option {
         let index: Int
-        let cluster: DiffResult.Cluster
+        let label: String
+        @Indirect private(set) var cluster: ClusterFacts
 
-        var label: String { cluster.alternative?.shortLabel ?? "" }
-        var isWorse: Bool { cluster.conditions.contains { $0.verdict == .failed } }
-        var isUndecided: Bool { cluster.conditions.contains { $0.verdict == .undecided } }
-        var costs: [DiffResult.Figure] { (cluster.figures ?? []).filter { cluster.standing(of: $0) == .cost } }
+        /// The number of failed conditions of `--fail-on worse`.
+        var failures: Int { cluster.conditions(about: label).count { $0.verdict == .failed } }
+        var isWorse: Bool { failures > 0 }
+        var isUndecided: Bool { cluster.conditions(about: label).contains { $0.verdict == .undecided } }
+        var costs: [DiffResult.Figure] { cluster.figures.filter { cluster.standing(of: $0) == .cost } }
         var cost: Double { costs.map(\.magnitude).reduce(0, +) }
-        var gain: Double { (cluster.figures ?? []).map(\.gain).reduce(0, +) }
+        var gain: Double { cluster.figures.map(\.gain).reduce(0, +) }
     }
 
-    /// - Parameter isChoice: false for values of the workload or the environment, which only have a limit.
-    init(_ clusters: [DiffResult.Cluster], isChoice: Bool) {
-        let options: [Option] = clusters.enumerated().map { Option(index: $0, cluster: $1) }
-        (text, index) = isChoice ? Self.choose(among: options) : Self.findLimit(in: options)
+    /// - Parameters:
+    ///   - isChoice: false for values of the workload or the environment, which only have a limit.
+    ///   - variesTimeout: the alternatives differ from today's cluster in nothing but the node timeout.
+    init(_ compared: [ComparedAlternative], isChoice: Bool, variesTimeout: Bool) {
+        let options: [Option] = compared.enumerated().map {
+            Option(index: $0, label: $1.alternative.description.shortLabel, cluster: $1.facts)
+        }
+        let knee: (String, Int)? = variesTimeout ? Self.bestTimeout(among: options) : nil
+        (text, index) = knee ?? (isChoice ? Self.choose(among: options) : Self.findLimit(in: options))
+    }
+
+    /// Weighs the downtime after a master hangs against the false failovers, as the planner does. Nil if no value is a
+    /// clear compromise.
+    private static func bestTimeout(among options: [Option]) -> (String, Int)? {
+        func point(_ option: Option, _ side: KeyPath<DiffResult.Figure, DiffResult.Figure.Cell>) -> (Double, Double)? {
+            let values: [Double] = [FaultKind.freeze.rawValue, DiffResult.Figure.falseFailoversID].compactMap { id in
+                option.cluster.figures.first { $0.id == id }?[keyPath: side].value
+            }
+            return values.count == 2 ? (values[0], values[1]) : nil
+        }
+        // Today's value has no row of false failovers, so it is not among these.
+        let others: [Option] = options.filter { point($0, \.after) != nil }
+        guard let first = others.first, let today = point(first, \.before),
+            let knee = TimeoutTradeoff.knee([today] + others.compactMap { point($0, \.after) }, now: 0),
+            knee == 0 || others[knee - 1].cluster.brokenEvents.isEmpty
+        else { return nil }
+        let reason: String =
+            "a shorter timeout saves little downtime for many more false failovers, and a longer one does the opposite"
+        guard knee > 0 else { return ("Keep today's value: \(reason).", first.index) }
+        return ("Choose \(others[knee - 1].label): \(reason).", others[knee - 1].index)
     }
 
     private static func findLimit(in options: [Option]) -> (String, Int) {
@@ -67,11 +98,7 @@ struct ValueChoice {
         if let open = options.first(where: { $0.isUndecided && !$0.isWorse }) {
             return ("The choice depends on facts that the input lacks, so \(open.label) is undecided.", open.index)
         }
-        let mildest: Option =
-            options.min {
-                $0.cluster.conditions.count { $0.verdict == .failed }
-                    < $1.cluster.conditions.count { $0.verdict == .failed }
-            } ?? options[0]
+        let mildest: Option = options.min { $0.failures < $1.failures } ?? options[0]
         return ("Keep today's value: none of these is better without harm.", mildest.index)
     }
 }

@@ -1,9 +1,8 @@
 import Alternatives
 package import ClusterAnswers
+package import PatchFolders
 import Patching
 import Requests
-import Results
-package import SafeChanges
 import SavedText
 import SystemModel
 
@@ -21,12 +20,10 @@ package enum WhatIfFolder {
         }
     }
 
-    /// Builds the folder. For changed settings, it also stores the cost in `cluster.plan`.
-    /// Returns nil if there is no safe plan, and stores the reason in `cluster.noPlan`.
-    static func make(
-        for alternative: AlternativeCluster, in cluster: inout DiffResult.Cluster, vouched: [String: String],
-        _ options: StudyOptions
-    ) throws -> WhatIfFolder? {
+    /// The folder, or the reason why there is no safe plan.
+    static func make(for alternative: AlternativeCluster, vouched: [String: String], _ options: StudyOptions) throws
+        -> Result<WhatIfFolder, NoSafeWay>
+    {
         let draft = alternative.draft
         do {
             if let reason = alternative.description.obstacle ?? draft.unwritable { throw NoSafeWay(reason) }
@@ -38,21 +35,15 @@ package enum WhatIfFolder {
                 guard draft.fileChange.isEmpty else {
                     throw NoSafeWay("steps and other changes need a plan each; ask twice")
                 }
-                return .steps(patch)
+                return .success(.steps(patch))
             }
-            let folder = try DraftPlan.changeFolder(of: draft, vouched: vouched, options)
-            cluster.plan = folder.cost
-            // The plan's summary repeats the risk of a raised PodDisruptionBudget.
-            cluster.notes?.removeAll { folder.cost.summary.contains($0) }
-            cluster.alternative?.remarks?.removeAll { folder.cost.summary.contains($0.text) }
-            return .change(folder)
+            return .success(.change(try DraftPlan.changeFolder(of: draft, vouched: vouched, options)))
         } catch let refusal as NoSafeWay {
-            cluster.noPlan = refusal.reason
+            return .failure(refusal)
         } catch let refusal as EditedObjects.Refusal {
-            cluster.noPlan = refusal.reason
+            return .failure(NoSafeWay(refusal.reason))
         } catch let error as ModelError {
-            cluster.noPlan = "the edited manifests contradict the other files: \(error.diagnostics[0])"
+            return .failure(NoSafeWay("the edited manifests contradict the other files: \(error.diagnostics[0])"))
         }
-        return nil
     }
 }

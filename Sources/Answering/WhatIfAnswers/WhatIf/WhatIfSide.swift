@@ -1,10 +1,11 @@
 package import Assessment
 import ClusterAnswers
 import ClusterModel
-package import FixChoice
+import Documents
+import Indirection
 package import ModelFile
+package import Planning
 package import Requests
-import Results
 import Statistics
 import Studies
 import Survival
@@ -15,17 +16,17 @@ import SystemModel
 /// A question has any number of chains, which are sequences of events such as `drain then kill-master`. The initializer
 /// prepares a simulation for each chain, and `simulate` runs them.
 package struct WhatIfSide {
-    let loaded: LoadedModel
+    @Indirect private(set) var loaded: LoadedModel
     /// By the index of the question's chain. An error means that this version of the cluster has no such event.
     private(set) var simulations: [Result<ChainReader.Simulation, QuestionError>] = []
     /// The choices that were made for the events, as clauses.
     let assumptions: [AssumedClause]
     let question: WhatIfQuestion
-    var firstRuns: FirstRuns?
+    @Indirect var firstRuns: FirstRuns?
 
     /// The worst result of an event, and the assessment that can repeat its runs.
     struct Event {
-        let judged: JudgedEvent
+        @Indirect private(set) var judged: JudgedEvent
         /// Set if the event is a network that is half broken.
         var network: NetworkFaultText?
         var remedy: FailoverRemedy?
@@ -65,15 +66,15 @@ package struct WhatIfSide {
     }
 
     struct Results {
-        let report: OverviewReport
-        var diffSide: DiffSide
+        @Indirect private(set) var report: OverviewReport
+        @Indirect var diffSide: DiffSide
         /// By the event's ID.
         var events: [String: Event] = [:]
         /// The most shards that refuse writes at once in a median run. The event is the question's only chain, or a
         /// hung master if it has no chains. Nil if it has several.
         var shardsDown: Int?
         /// The event of a question that has exactly one.
-        var onlyEvent: Event?
+        @Indirect var onlyEvent: Event?
         /// See `OverviewHeadline.standingProblem`.
         var standingProblem: StandingProblem?
     }

@@ -1,9 +1,10 @@
 import Alternatives
 import Assessment
 import ClusterAnswers
+import Documents
 import ModelFile
+import PatchFolders
 package import Requests
-package import Results
 import SavedText
 import Studies
 import Survival
@@ -11,13 +12,16 @@ import SystemModel
 
 /// `what-if`: reads a cluster with and without some changes, and compares the end states as `diff` does.
 ///
-/// For each cluster in the input, `answer` parses the question, builds its `AlternativeCluster`s, simulates each as a
-/// `WhatIfSide`, and compares it with today's cluster. A chain is one event of the question, or several that are
-/// joined by `then`. An alternative's `description.events` has one ID for each chain, in the same order.
+/// For each cluster in the input, it takes four steps:
+///
+/// 1. `read` parses the question, and builds an `AlternativeCluster` for each value to try.
+/// 2. `AlternativeStudy` simulates today's cluster and the alternatives, and compares them.
+/// 3. `NextStep` finds the advice, or with `--patch`, `WhatIfFolder` makes the plan.
+/// 4. `ComparedAlternative.result` joins all of that in a `DiffResult.Cluster`.
 package struct WhatIfSurvey {
     private static let maxCorrections: Int = 8
 
-    private var options: StudyOptions
+    private let options: StudyOptions
     /// The question as command-line arguments, such as `timeout=2s` and `drain`.
     private let words: [String]
     package var gate = DiffGate()
@@ -29,10 +33,12 @@ package struct WhatIfSurvey {
     /// The options that a suggested command keeps.
     package var arguments: [String] = []
 
-    /// The results for one cluster of the input.
-    private struct Comparison {
-        var clusters: [DiffResult.Cluster] = []
-        var reports: [OverviewReport] = []
+    /// The answer about one cluster of the input.
+    private struct ClusterAnswer {
+        /// One for each alternative.
+        let results: [DiffResult.Cluster]
+        /// The overviews of all versions that were simulated, beginning with today's.
+        let reports: [OverviewReport]
         var folder: WhatIfFolder?
     }
 
@@ -48,6 +54,100 @@ package struct WhatIfSurvey {
         survey.gate = gate.vouching
         return survey
     }
+
+    /// - Throws: a `QuestionError` if a word can't be used.
+    package func answer() throws -> (result: DiffResult, folder: WhatIfFolder?) {
+        let clusterChoices = overviewSurvey.choices
+        guard clusterChoices.count == 1 || !makesPlan else {
+            throw UsageError("--patch writes one cluster's files: add --set environment.redis.statefulSet=NAME")
+        }
+        let answers: [ClusterAnswer] = try clusterChoices.map(answer(about:))
+        let clusters: [DiffResult.Cluster] = answers.flatMap(\.results)
+        let reports: [OverviewReport] = answers.flatMap(\.reports)
+        let runCount: Int = overviewSurvey.runCount(of: reports)
+        options.reportRaisedRuns(to: runCount)
+        let input: ClusterInput = options.input
+        let typed: [String] = input.paths + words + input.flags + options.samplingArguments + gate.arguments
+        let result = DiffResult(
+            format: DiffResult.format, version: ResultHeader.currentVersion,
+            roles: DiffSurvey.roles(query: reports.first?.envelope.header.roles?.query, use: "and pass that file too"),
+            command: CommandText.of("what-if", typed, input.overrides), seed: UInt64(options.seed),
+            replications: runCount, old: input.name, new: words.joined(separator: " "),
+            answer: clusters.byName.map(\.summary).joined(separator: " "), clusters: clusters, gone: [], added: [],
+            gate: gate.judge(clusters, gone: []), basis: ResultBasis(joining: reports.map(\.envelope.provenance)))
+        return (result, answers[0].folder)
+    }
+
+    /// - Parameter sets: the StatefulSets that select the cluster; nil if the input has only one.
+    private func answer(about sets: [String]?) throws -> ClusterAnswer {
+        let input: ClusterInput = options.input.replacing(overrides: overviewSurvey.overrides(choosing: sets))
+        var reporter = WarningReporter(host: options.host)
+        // The warnings wait until the alternatives are known.
+        reporter.otherVersions = nil
+        let today: LoadedModel = try reporter.readForSimulation(input)
+        var (question, alternatives) = try Self.read(words, about: today, input)
+        try checkOptions(for: question, alternativeCount: alternatives.count)
+        var survey: OverviewSurvey = overviewSurvey
+        survey.options.isComparison = question.hasChange
+        for index in alternatives.indices {
+            try alternatives[index].addSteps(of: question, gate: gate.vouching, survey.options)
+        }
+        reporter.otherVersions = alternatives.map(\.loaded)
+        reporter.warn(today.warnings)
+
+        let asked = AskedCluster(
+            today: today, input: input, survey: survey, sets: sets, gate: gate, arguments: arguments)
+        let study = AlternativeStudy(asked: asked, question: question, makesPlan: makesPlan)
+        return try conclude(study.compare(alternatives), of: question, asked)
+    }
+
+    /// Adds the plan or the advice to the comparisons.
+    private func conclude(_ compared: [ComparedAlternative], of question: WhatIfQuestion, _ asked: AskedCluster) throws
+        -> ClusterAnswer
+    {
+        let sides = compared.compactMap(\.sides)
+        let reports: [OverviewReport] = sides.prefix(1).map(\.today.report) + sides.map(\.changed.report)
+        if makesPlan {
+            let plan: Result<WhatIfFolder, NoSafeWay> = try WhatIfFolder.make(
+                for: compared[0].alternative, vouched: gate.vouching.vouched, asked.options)
+            return ClusterAnswer(results: [compared[0].result(plan: plan)], reports: reports, folder: try? plan.get())
+        }
+        let (steps, chosen): ([NextStep?], Int?) = try NextStep.all(after: compared, question, asked)
+        let results: [DiffResult.Cluster] = compared.indices.map { index in
+            compared[index].result(step: steps[index], isNext: index == chosen)
+        }
+        return ClusterAnswer(results: results, reports: reports)
+    }
+
+    // MARK: Reading the question
+
+    /// Reads all alternatives, and checks that each event can happen to one of them or to today's cluster.
+    private static func read(_ words: [String], about today: LoadedModel, _ input: ClusterInput) throws -> (
+        question: WhatIfQuestion, alternatives: [AlternativeCluster]
+    ) {
+        let question = try WhatIfQuestion.parse(words, about: today)
+        let alternatives = try question.alternatives(to: today).map {
+            try AlternativeCluster($0, of: question, today: today, input: input)
+        }
+        let sides = ([today] + alternatives.map(\.loaded)).map { WhatIfSide($0, question) }
+        for chain in question.chains.indices where sides.allSatisfy({ $0.error(inChain: chain) != nil }) {
+            if let error = sides[0].error(inChain: chain) { throw error }
+        }
+        return (question, alternatives)
+    }
+
+    private func checkOptions(for question: WhatIfQuestion, alternativeCount: Int) throws {
+        let needsChange: Bool = makesPlan || gate.failsOnWorse
+        guard question.hasChange || !needsChange else {
+            throw UsageError(
+                "--patch and --fail-on worse need a change, such as timeout=2s. Options of --set apply to both sides")
+        }
+        guard alternativeCount == 1 || !makesPlan else {
+            throw UsageError("--patch writes one alternative: give one value")
+        }
+    }
+
+    // MARK: Suggestions after an error
 
     /// The command line that asks another question about the same cluster.
     package func command(_ words: [String]) -> String {
@@ -70,156 +170,4 @@ package struct WhatIfSurvey {
         }
         return []
     }
-
-    /// Reads all alternatives, and checks that each event can happen to one of them or to today's cluster.
-    private static func read(_ words: [String], about today: LoadedModel, _ input: ClusterInput) throws -> (
-        question: WhatIfQuestion, alternatives: [AlternativeCluster]
-    ) {
-        let question = try WhatIfQuestion.parse(words, about: today)
-        let alternatives = try question.alternatives(to: today).map {
-            try AlternativeCluster($0, of: question, today: today, input: input)
-        }
-        let sides = ([today] + alternatives.map(\.loaded)).map { WhatIfSide($0, question) }
-        for chain in question.chains.indices where sides.allSatisfy({ $0.error(inChain: chain) != nil }) {
-            if let error = sides[0].error(inChain: chain) { throw error }
-        }
-        return (question, alternatives)
-    }
-
-    /// - Throws: a `QuestionError` if a word can't be used.
-    package func answer() throws -> (result: DiffResult, folder: WhatIfFolder?) {
-        let clusterChoices = overviewSurvey.choices
-        guard clusterChoices.count == 1 || !makesPlan else {
-            throw UsageError("--patch writes one cluster's files: add --set environment.redis.statefulSet=NAME")
-        }
-        let comparisons = try clusterChoices.map(comparison(choosing:))
-        let clusters = comparisons.flatMap(\.clusters)
-        let reports: [OverviewReport] = comparisons.flatMap(\.reports)
-        let runsOption: [String] = options.samplingArguments
-        let input = options.input
-        var result = DiffResult(
-            format: DiffResult.format, version: ResultHeader.currentVersion,
-            roles: DiffSurvey.roles(query: reports.first?.envelope.header.roles?.query, use: "and pass that file too"),
-            command: CommandText.of(
-                "what-if", input.paths + words + input.flags + runsOption + gate.arguments, input.overrides),
-            seed: UInt64(options.seed), replications: overviewSurvey.runCount(of: reports), old: input.name,
-            new: words.joined(separator: " "), answer: clusters.byName.map(\.summary).joined(separator: " "),
-            clusters: clusters, gone: [],
-            added: [], basis: ResultBasis(joining: reports.map(\.envelope.provenance)))
-        result.gate = gate.judge(result)
-        options.reportRaisedRuns(to: result.replications)
-        return (result, comparisons[0].folder)
-    }
-
-    /// The baseline is simulated once for all alternatives, and only if one of them is possible.
-    private func simulate(_ baseline: WhatIfSide, and sides: [WhatIfSide], isPossible: [Bool], sets: [String]?) throws
-        -> (today: WhatIfSide.Results?, alternatives: [WhatIfSide.Results?])
-    {
-        guard isPossible.contains(true) else { return (nil, sides.map { _ in nil }) }
-        let hasChange: Bool = baseline.question.hasChange
-        let changedSides: [WhatIfSide] = hasChange ? zip(sides, isPossible).filter(\.1).map(\.0) : []
-        var all: [WhatIfSide] = [baseline] + changedSides
-        func simulateAll() throws -> [WhatIfSide.Results] {
-            try all[0].simulate(and: Array(all.dropFirst()), with: overviewSurvey, sets: sets)
-        }
-        // A gate, a plan and a question about particular events get all their runs.
-        let mayStopEarly: Bool = gate.isEmpty && !makesPlan && baseline.question.chains.isEmpty
-        let firstRuns: [FirstRuns]? =
-            mayStopEarly ? try FirstRuns.simulate(all.map(\.loaded), with: overviewSurvey) : nil
-        for index in all.indices { all[index].firstRuns = firstRuns?[index] }
-        var results: [WhatIfSide.Results] = try simulateAll()
-        // So does an event that seems to get worse, or the answer could contradict the gate.
-        let mayRegress: Bool = results.dropFirst().contains {
-            OverviewDifference.mayRegress(from: results[0].diffSide.overview, to: $0.diffSide.overview)
-        }
-        let isVague: Bool = results.flatMap(\.report.study.events).contains { FirstRuns.leftMedianOpen(of: $0.result) }
-        if firstRuns != nil, mayRegress || isVague {
-            for index in all.indices {
-                all[index].firstRuns = FirstRuns(assessment: results[index].report.study.assessment)
-            }
-            results = try simulateAll()
-        }
-        var pending: ArraySlice<WhatIfSide.Results> = results[...]
-        let today: WhatIfSide.Results? = pending.popFirst()
-        let simulated: [WhatIfSide.Results?] = isPossible.map { isPossible in
-            guard isPossible else { return nil }
-            return hasChange ? pending.popFirst() : today
-        }
-        return (today, simulated)
-    }
-
-    /// Compares every alternative with today's version of one cluster.
-    ///
-    /// - Parameter sets: the StatefulSets that select the cluster; nil if the input has only one.
-    private func comparison(choosing sets: [String]?) throws -> Comparison {
-        let input = options.input.replacing(overrides: overviewSurvey.overrides(choosing: sets))
-        var reporter = WarningReporter(host: options.host)
-        reporter.otherVersions = nil
-        let loaded = try reporter.readForSimulation(input)
-        let reading = try Self.read(words, about: loaded, input)
-        var survey = self
-        survey.options.isComparison = reading.question.hasChange
-        let alternatives = try survey.addingSteps(of: reading.question, to: reading.alternatives)
-        reporter.otherVersions = alternatives.map(\.loaded)
-        reporter.warn(loaded.warnings)
-        return try survey.compare(alternatives, of: reading.question, with: loaded, input, sets: sets)
-    }
-
-    private func compare(
-        _ alternatives: [AlternativeCluster], of question: WhatIfQuestion, with loaded: LoadedModel,
-        _ input: ClusterInput, sets: [String]?
-    ) throws -> Comparison {
-        let asked = AskedCluster(
-            today: loaded, input: input, survey: overviewSurvey, sets: sets, gate: gate, arguments: arguments)
-        let repaired: LoadedModel? = asked.repairedBaseline(for: alternatives)
-        let baseline = WhatIfSide(repaired ?? loaded, question)
-        let sides = alternatives.map { WhatIfSide($0.loaded, question) }
-        let isPossible = alternatives.map { $0.description.obstacle == nil }
-        let (today, simulated) = try simulate(baseline, and: sides, isPossible: isPossible, sets: sets)
-        let tradeOffs = today.map {
-            TradeOffs(today: $0, alternatives: simulated.compactMap(\.self), asked: question.chains.map(\.text))
-        }
-        let compared: [ComparedAlternative] = try alternatives.enumerated().map { index, alternative in
-            guard let tradeOffs, let results = simulated[index] else {
-                return ComparedAlternative(impossible: alternative, name: loaded.model.name)
-            }
-            let comparison = AlternativeComparison(
-                alternative: alternative, sides: (baseline, sides[index]), results: results, tradeOffs: tradeOffs,
-                gate: gate, hasRepairedBaseline: repaired != nil, makesPlan: makesPlan)
-            let cluster: DiffResult.Cluster = try options.study(total: nil) { _ in try comparison.cluster() }
-            return ComparedAlternative(alternative: alternative, cluster: cluster, sides: (tradeOffs.today, results))
-        }
-        var comparison = Comparison(
-            clusters: compared.map(\.cluster), reports: ([today] + simulated).compactMap { $0?.report })
-        if makesPlan {
-            comparison.folder = try WhatIfFolder.make(
-                for: alternatives[0], in: &comparison.clusters[0], vouched: gate.vouching.vouched, options)
-        } else {
-            for (index, step) in try NextStep.all(after: compared, question, asked).enumerated() {
-                comparison.clusters[index].alternative?.fix = step?.fix
-                comparison.clusters[index].alternative?.next = step?.command
-                if let chosen = step?.chosen { comparison.clusters[chosen].alternative?.isNext = true }
-            }
-        }
-        return comparison
-    }
-
-    private func addingSteps(of question: WhatIfQuestion, to alternatives: [AlternativeCluster]) throws
-        -> [AlternativeCluster]
-    {
-        let needsChange = makesPlan || gate.failsOnWorse
-        guard question.hasChange || !needsChange else {
-            throw UsageError(
-                "--patch and --fail-on worse need a change, such as timeout=2s. Options of --set apply to both sides")
-        }
-        guard alternatives.count == 1 || !makesPlan else {
-            throw UsageError("--patch writes one alternative: give one value")
-        }
-        return try alternatives.map { withoutSteps in
-            var alternative = withoutSteps
-            try alternative.addSteps(of: question, gate: gate.vouching, options)
-            return alternative
-        }
-    }
-
 }

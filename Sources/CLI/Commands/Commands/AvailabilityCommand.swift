@@ -1,9 +1,8 @@
 import ArgumentParser
 import Assessment
 import ClusterAnswers
-import Reports
+import Documents
 import Requests
-import Results
 import SavedText
 
 /// Simulates years of failures and maintenance on one cluster.
@@ -71,10 +70,11 @@ struct AvailabilityCommand: ParsableCommand {
         request.years = years
         request.arguments = arguments
         request.plan = noAdvice ? nil : plan
+        request.patchFolder = patch.folder
         do {
             // A table is printed in two parts: the forecast as soon as it is known, and the fixes later.
             let screen = options.output.output.format == .table ? ScreenInParts() : nil
-            let answer = try request.answer { screen?.append(Self.lines(of: $0.reportBeforePlan)) }
+            let answer = try request.answer { screen?.append(Console.lines(of: TerminalPage($0.screenBeforePlan))) }
             try show(answer, on: screen)
         } catch let failure as AvailabilityRequest.NoYear {
             Console.error("no forecast for a year: \(failure.condition.found). Run rehearse CLUSTER to see the fix.")
@@ -86,16 +86,11 @@ struct AvailabilityCommand: ParsableCommand {
         }
     }
 
-    private static func lines(of report: Report) -> [String] {
-        TerminalPage(report).lines(width: Console.width, heading: Console.heading).map(Console.printable)
-    }
-
     /// - Parameter screen: nil for the formats that are printed in one piece.
     private func show(_ answer: Answer<AvailabilityResult>, on screen: ScreenInParts?) throws {
-        var result = answer.result
-        result.patch = patch.folder
+        let result: AvailabilityResult = answer.result
         if let screen {
-            screen.complete(with: Self.lines(of: result.report(in: .narrow)))
+            screen.complete(with: Console.lines(of: result.document.text(isWide: false)))
             try options.output.reporting.writer()?.write(result)
         } else {
             try options.output.emit(result) { _, stream in stream.write(JUnit.text(of: result.gate?.conditions ?? [])) }

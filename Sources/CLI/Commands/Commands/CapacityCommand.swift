@@ -2,11 +2,10 @@ import ArgumentParser
 import Assessment
 import CapacityAnswers
 import ClusterAnswers
-import LiveCapacity
+import Documents
+import LiveModel
 import RedisClient
-import Reports
 import Requests
-import Results
 import SystemModel
 
 /// Reports whether a cluster is large enough, and which sizes it needs.
@@ -164,10 +163,10 @@ struct CapacityCommand: ParsableCommand {
         request.risks = try Gate().accepting(accepted)
         if !from.isEmpty { request.measure = measure }
         let (answer, conditions) = try request.answer()
-        var result = answer.result
+        let result: CapacityResult = answer.result
         try patch.write(answer.patch) { folder in
-            result.patch = folder
-            try output.emit(result) { _, stream in stream.write(JUnit.text(of: conditions)) }
+            try output.emit(result.naming(patchFolder: folder)) { _, stream in stream.write(JUnit.text(of: conditions))
+            }
             work.report(options)
         }
         if Interruption.isRequested {
@@ -221,22 +220,21 @@ struct CapacityCommand: ParsableCommand {
 
     /// Writes the --patch files, prints the answer to --goal, and exits with the status of its outcome.
     private func show(_ answer: GoalOutput) throws {
-        var result = answer.result
-        if let folder = patch.folder, answer.hasFiles {
+        let result: DesignResult = answer.result
+        if let folder = result.patch {
             ExitDeadline.lift()
             try answer.write(to: folder)
-            result.patch = folder
         }
         try output.emit(result) { _, stream in
-            stream.write(JUnit.text(of: result.testCases, isComplete: !answer.isInterrupted))
+            stream.write(JUnit.text(of: result.testCases, isComplete: !result.interrupted))
         }
         if patch.folder != nil {
-            let reasonIfUnmet = answer.isInterrupted ? "no design is confirmed" : "nothing meets the goal"
+            let reasonIfUnmet = result.interrupted ? "no design is confirmed" : "nothing meets the goal"
             let reason = result.outcome == .met ? "no change is needed" : reasonIfUnmet
-            let lines = answer.hasFiles ? answer.instructions : ["--patch: \(reason), so nothing was written"]
+            let lines = result.patch != nil ? answer.instructions : ["--patch: \(reason), so nothing was written"]
             lines.forEach { Console.error($0) }
         }
-        if answer.isInterrupted {
+        if result.interrupted {
             Console.error("interrupted: the answer covers only the designs that were simulated so far")
             throw ExitCode(Interruption.exitStatus)
         }

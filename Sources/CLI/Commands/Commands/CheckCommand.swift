@@ -1,13 +1,12 @@
 import ArgumentParser
 import ClusterAnswers
+import Documents
 import FoundationEssentials
 import JSON
 import Kubernetes
 import ModelFile
 import RedisText
-import Reports
 import Requests
-import Results
 import Runbook
 import SavedText
 import SystemModel
@@ -72,7 +71,7 @@ struct CheckCommand: ParsableCommand {
         // The page may have gone to a file, so the reason for status 3 goes to standard error.
         for condition in answer.result.gate?.conditions ?? [] where condition.verdict == .undecided {
             Console.error("undecided: \(condition.found)")
-            for command in (condition.needs ?? []).compactMap(\.command) { Console.error("  to decide: \(command)") }
+            for command in condition.needs.compactMap(\.command) { Console.error("  to decide: \(command)") }
         }
         try ExpectationStatus.check(answer.result.gate?.conditions ?? [])
     }

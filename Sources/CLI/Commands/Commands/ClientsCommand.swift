@@ -1,7 +1,7 @@
 import ArgumentParser
 import Clients
 import ClusterAnswers
-import Results
+import Documents
 
 /// Forecasts when the application recovers from a fault.
 struct ClientsCommand: ParsableCommand {

@@ -1,4 +1,6 @@
 import ArgumentParser
+import ClusterAnswers
+import Documents
 import FoundationEssentials
 import LiveCluster
 import ModelFile
@@ -8,11 +10,8 @@ import RedisClient
 import RedisCluster
 import Replay
 import ReplayAnswers
-import Reports
 import Requests
-import Results
 import SavedText
-import SceneCapture
 import SystemModel
 import Wording
 
@@ -299,33 +298,26 @@ struct CompareCommand: ParsableCommand {
         let recording = try inputs.read(output)
         let replay = try RecordingReplay(recording, base: inputs.model, held: inputs.held, options: options)
         try inputs.drift?.add(recording, replay, options)
-        let comparison = ReplayComparison([replay], options)
-        let report = ReplayReport(
-            comparison: comparison, paths: [output], inputs: inputs, options: options, unreadable: 0,
-            scene: RecordedScene(recording, replay))
-        var result: ReplayResult = report.result
         let forecaster = FaultForecaster(
             model.withClusterSettings(forecast.scenario)?.model ?? model.loaded.model, options: options)
         let judged: ModelForecast? = live.forecast.map {
             ModelForecast($0, onWorker: live.worker, of: recording, replay, by: forecaster)
         }
-        result.setForecasts([judged ?? ModelForecast(of: recording, replay, by: forecaster)])
-        if judged != nil { result.judgeForecast() }
-        var verdict = comparison.judgement.verdict
-        if result.verdict == .agrees, !replay.downtime.isComplete {
-            verdict = .tooLittleData
-            result.verdict = .tooLittleData
-            result.reasons = ["the recorder lost a master, so the forecast can't be judged"]
-        }
-        result = gate.applied(to: result)
-        if !hasModel { result.environment = "imported from \(cluster.name)" }
+        let drill = ReplayReport.Drill(
+            forecast: judged ?? ModelForecast(of: recording, replay, by: forecaster), wasShown: judged != nil,
+            importedFrom: hasModel ? nil : cluster.name)
+        let result: ReplayResult = ReplayReport(
+            comparison: ReplayComparison([replay], options), paths: [output], inputs: inputs, options: options,
+            unreadable: 0, scene: RecordedScene(recording, replay), failsOnDrift: gate.condition != nil, drill: drill
+        ).result
         let lesson = DrillLesson(recording: output, scenario: forecast.scenario.name, model: model, cluster: cluster)
         let answer = DrillAnswer(
             result, isOtherFault: live.hasSeenFault && judged == nil, isUnjudged: judged?.isDowntimeJudged == false,
             next: lesson.nextCommand)
-        CompareSession.print(lesson.lines(width: min(80, Console.width)) + [""] + answer.lines(width: Console.width))
+        CompareSession.print(lesson.lines(width: min(80, Console.width)) + [""])
+        CompareSession.print(TerminalPage([answer.section]).lines(width: Console.width).map(\.text))
         try writer?.write(result)
         if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }
-        try gate.finish(result, result.verdict == .disagrees ? .disagrees : verdict)
+        try gate.finish(result)
     }
 }

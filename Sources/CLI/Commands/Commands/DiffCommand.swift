@@ -1,10 +1,9 @@
 import ArgumentParser
 import Assessment
+import Documents
 import ModelSources
-import Reports
+import PatchFolders
 import Requests
-import Results
-import SafeChanges
 import WhatIfAnswers
 
 /// Compares two versions of a cluster.

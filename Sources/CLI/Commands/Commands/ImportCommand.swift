@@ -1,4 +1,5 @@
 import ArgumentParser
+import Documents
 import FoundationEssentials
 import InputFields
 import LiveCluster
@@ -172,7 +173,7 @@ struct ImportCommand: ParsableCommand {
         for warning in loaded.warnings { Console.error(warning.description) }
         let stream = ResultStream()
         func paragraph(_ heading: String, _ lines: [String]) {
-            stream.line(Console.heading(heading))
+            stream.write(Console.render(StyledLine(heading, .strong)) + "\n")
             for line in lines.flatMap({ Phrase.wrapped($0, width: 76, indent: 2) }) { stream.line(line) }
         }
         let cluster = loaded.understood.first { $0.subject == "cluster" }?.text ?? ""

@@ -43,8 +43,7 @@ struct ManCommand: ParsableCommand {
     private func page(of manual: Manual) throws -> Manual.Page {
         guard let topic else { return manual.overview }
         if let page = try manual.page(on: topic) { return page }
-        let names: [String] = Manual.topics + Guide.aliases.keys.sorted()
-        let hint = Suggestion.nearest(to: topic, among: names).map { "did you mean \"\($0)\"?" }
+        let hint = Suggestion.nearest(to: topic, among: Manual.topics).map { "did you mean \"\($0)\"?" }
         throw ValidationError("no manual page for \"\(topic)\"; \(hint ?? "rehearse man --help lists the pages")")
     }
 }

@@ -7,7 +7,7 @@ import SavedText
 struct MergeCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "merge",
-        abstract: "Merge the parts of a distributed sweep or rare command.",
+        abstract: "Merge the parts of a distributed sweep.",
         discussion: """
             EXAMPLES
               rehearse sweep experiment.yaml --part 1/2        # on one host
@@ -26,18 +26,10 @@ struct MergeCommand: ParsableCommand {
 
     @OptionGroup var output: OutputOptions<EveryFormat>
 
-    func run() throws {
-        let contents = try PartContents(parts)
-        switch contents.kind {
-        case .sweep: try joinSweep(contents)
-        case .rareEvent: try joinRareEvent(contents)
-        }
-    }
-
     /// Joins the parts into one journal, and resumes the original sweep from it. The sweep finds all its runs done,
     /// and only prints the result.
-    private func joinSweep(_ contents: PartContents) throws {
-        let merger = try PartMerger(contents)
+    func run() throws {
+        let merger = try PartMerger(parts)
         let path = journal ?? FileManager.default.temporaryDirectory.appending(path: "rehearse-\(UUID()).jsonl").path
         defer { if journal == nil { try? FileManager.default.removeItem(atPath: path) } }
         try merger.write(to: path)
@@ -47,17 +39,6 @@ struct MergeCommand: ParsableCommand {
             if journal != nil { try? FileManager.default.removeItem(atPath: path) }
             throw modelMismatch
         }
-    }
-
-    private func joinRareEvent(_ contents: PartContents) throws {
-        guard !output.output.format.isSpecial, journal == nil else {
-            throw ValidationError("rows and --journal apply only to sweeps: these parts come from `rehearse rare`")
-        }
-        let joined = try RareParts(contents)
-        guard let rare = try Rehearse.parseAsRoot(joined.command + ["--quiet"]) as? RareCommand else {
-            throw ValidationError("\(parts[0]): not written by `rehearse rare`")
-        }
-        guard try rare.answer(from: joined, emit: { try output.emit($0) }) else { throw modelMismatch }
     }
 
     private var modelMismatch: ModelError {

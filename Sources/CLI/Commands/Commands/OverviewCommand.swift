@@ -1,8 +1,7 @@
 import ArgumentParser
 import ClusterAnswers
-import Reports
+import Documents
 import Requests
-import Results
 import SavedText
 
 /// The overview of a cluster on one screen, which `rehearse CLUSTER` runs.
@@ -117,15 +116,13 @@ struct OverviewCommand: ParsableCommand {
         }
         let screen = ScreenInParts()
         // The events are printed as soon as they are known, while the plan is still being simulated.
-        var answer = try survey.answer { cluster in
+        let answer = try survey.answer { cluster in
             guard options.output.output.format == .table else { return }
             screen.append(
-                OverviewText.eventLines(of: cluster, settings: options.system.overrides, width: Console.width).map(
-                    Console.render))
+                cluster.eventLines(settings: options.system.overrides, width: Console.width).map(Console.render))
         }
         try patch.write(answer.patch) { folder in
-            answer.result.patch = folder
-            try show(answer.result, on: screen)
+            try show(answer.result.naming(patchFolder: folder), on: screen)
             work.report(survey.options)
         }
         guard answer.isComplete else {
@@ -153,13 +150,15 @@ struct OverviewCommand: ParsableCommand {
 
     private func show(_ result: OverviewResult, on screen: ScreenInParts) throws {
         guard options.output.output.format == .table else {
-            return try options.output.emit(result) { _, stream in
+            return try options.output.emit(result, isWide: true) { _, stream in
                 stream.write(JUnit.text(of: result.gate?.conditions ?? [], isComplete: result.complete))
             }
         }
-        let text = OverviewText(result, width: Console.width)
-        let unprintedLines = screen.isEmpty ? text.lines : text.linesAfterEvents
-        screen.append(unprintedLines.map(Console.render))
+        // The events may be on the screen already.
+        let settings: [String] = options.system.overrides
+        let known: Int =
+            screen.isEmpty ? 0 : result.clusters[0].eventLines(settings: settings, width: Console.width).count
+        screen.append(Array(Console.lines(of: result.document.text(isWide: false)).dropFirst(known)))
         try options.output.reporting.writer()?.write(result)
     }
 }

@@ -1,8 +1,8 @@
 import ArgumentParser
 import ClusterAnswers
+import Documents
 import Kubernetes
 import Requests
-import Results
 import SavedText
 
 /// Shows where the scheduler puts pods.

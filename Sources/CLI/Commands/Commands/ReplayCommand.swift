@@ -1,9 +1,9 @@
 import ArgumentParser
+import ClusterAnswers
+import Documents
 import Recording
 import Replay
 import ReplayAnswers
-import Results
-import SceneCapture
 import Wording
 
 /// Compares recordings with the simulation.
@@ -106,15 +106,16 @@ struct ReplayCommand: ParsableCommand {
         let comparison = ReplayComparison(replays.map(\.replay), options)
         let report = ReplayReport(
             comparison: comparison, paths: replays.map(\.path), inputs: inputs, options: options,
-            unreadable: unreadable, scene: replays.count == 1 ? replays[0].scene : nil)
-        let result = gate.applied(to: report.result)
+            unreadable: unreadable, scene: replays.count == 1 ? replays[0].scene : nil,
+            failsOnDrift: gate.condition != nil)
+        let result: ReplayResult = report.result
         try output.emit(result)
         if Interruption.isRequested {
             let count = Phrase.count(inputs.recordings.count, "recording")
             Console.error("interrupted: the result covers \(replays.count) of \(count)")
             throw ExitCode(Interruption.exitStatus)
         }
-        try gate.finish(result, comparison.judgement.verdict)
+        try gate.finish(result)
     }
 
     private func explain(_ logs: LogRequest) throws {
@@ -126,10 +127,10 @@ struct ReplayCommand: ParsableCommand {
         let options = ReplayOptions(
             runCount: runCount ?? Judgement.sufficientRuns(recordings: 1), seed: UInt64(random.seed),
             jobs: threads.count, shouldStop: { Interruption.isRequested })
-        let result: ReplayResult = gate.applied(to: try logs.answer(options))
+        let result: ReplayResult = try logs.answer(options, failsOnDrift: gate.condition != nil)
         try output.emit(result)
         if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }
-        try gate.finish(result, ReplayVerdict(rawValue: result.verdict.rawValue) ?? .tooLittleData)
+        try gate.finish(result)
     }
 
     /// `scene` is the animation for the report; nil if there are several recordings.
@@ -179,7 +180,7 @@ extension RecordingError {
     }
 }
 
-extension ReplayVerdict {
+extension ReplayResult.Verdict {
     var exitStatus: Int32 {
         switch self {
         case .agrees: 0

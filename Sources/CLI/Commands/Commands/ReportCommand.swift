@@ -1,7 +1,7 @@
 import ArgumentParser
+import Documents
 import Glibc
 import OperatingSystem
-import Reports
 import SavedText
 
 /// Builds reports from saved results.
@@ -55,9 +55,9 @@ struct ReportCommand: ParsableCommand {
         if index {
             try writeText(ReportIndex(files).text(exists: isBesideIndex))
         } else if let output {
-            try ReportWriter(path: output, withoutFigures: noFigures).write(files)
+            try ReportWriter(path: output, withoutFigures: noFigures).write(ReportSet(of: files))
         } else {
-            try writeText(MarkdownPage(ReportBuilder.reports(of: files)).text)
+            try writeText(MarkdownPage(ReportSet(of: files)).text)
         }
     }
 

@@ -1,8 +1,7 @@
 import ArgumentParser
+import Documents
 import JSON
-import Reports
 import Requests
-import Results
 import SystemModel
 import WhatIfAnswers
 
@@ -87,7 +86,7 @@ struct RunCommand: ParsableCommand {
             try writer?.write(report.result)
         } else {
             let result = report.result
-            output.format.print(samples ? report.withSamples(result) : JSONValue(result), report: result.report)
+            output.format.print(result, data: samples ? report.withSamples(result) : JSONValue(result))
             try writer?.write(result)
         }
         if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }

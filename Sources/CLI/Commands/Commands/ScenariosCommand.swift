@@ -1,6 +1,6 @@
 import ArgumentParser
 import ClusterAnswers
-import Results
+import Documents
 import SavedText
 
 /// Lists the scenarios of a model.

@@ -1,7 +1,7 @@
 import ArgumentParser
+import Documents
 import Experiments
 import FoundationEssentials
-import Reports
 import Requests
 import SavedText
 import Scenarios

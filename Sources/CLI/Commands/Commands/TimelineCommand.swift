@@ -1,7 +1,7 @@
 import ArgumentParser
 import ClusterAnswers
+import Documents
 import Requests
-import Results
 import SystemModel
 import WhatIfAnswers
 

@@ -3,7 +3,6 @@ import FlightRecorder
 import Glibc
 import LiveCluster
 import RedisClient
-import StatusServer
 import Watch
 
 /// Monitors a cluster for months, and records its incidents.

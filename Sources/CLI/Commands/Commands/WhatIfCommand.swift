@@ -1,12 +1,11 @@
 import Alternatives
 import ArgumentParser
 import Assessment
+import Documents
 import FoundationEssentials
 import Planning
 import RedisCluster
-import Reports
 import Requests
-import Results
 import SavedText
 import WhatIfAnswers
 import Wording

@@ -1,3 +1,4 @@
+import Documents
 import InputFields
 import LiveCluster
 import LiveModel
@@ -7,9 +8,7 @@ import RedisClient
 import RedisCluster
 import Replay
 import ReplayAnswers
-import Reports
 import Requests
-import Results
 import SavedText
 import Scenarios
 import SystemModel

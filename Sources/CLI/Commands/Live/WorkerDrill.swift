@@ -1,5 +1,5 @@
+import Documents
 import Replay
-import Reports
 import Survival
 import SystemModel
 import Wording

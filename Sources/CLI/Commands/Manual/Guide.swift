@@ -10,15 +10,6 @@ enum Guide: String, CaseIterable {
     case pullRequests = "pull-requests"
     case clients, availability, watch, troubleshooting, models, scenarios, settings, formats, accuracy, changelog
 
-    /// Other names that lead to a guide, because it covers their topic. Each was once a page, so none may be removed.
-    static let aliases: [String: Guide] = [
-        "live-cluster": .yourCluster, "helm": .yourCluster, "operators": .yourCluster, "clouds": .yourCluster,
-        "passwords": .yourCluster, "glossary": .verdicts, "workers": .whatIf, "load": .capacity,
-        "node-timeout": .failoverTime, "cache": .capacity, "design": .capacity, "history": .measuring,
-        "validate": .compare, "incidents": .compare, "apply": .fixes, "gitops": .fixes, "results": .formats,
-        "recordings": .formats,
-    ]
-
     init?(file: some StringProtocol) {
         guard file.hasSuffix(".md") else { return nil }
         self.init(rawValue: String(file.dropLast(3)))

@@ -1,4 +1,4 @@
-import Reports
+import Documents
 
 /// Converts a page under docs/ for the manual. It supports the Markdown that those pages use: headings, paragraphs,
 /// lists, tables, fenced code, pictures, and inline code, emphasis and links.

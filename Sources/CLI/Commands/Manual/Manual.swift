@@ -31,12 +31,12 @@ struct Manual {
 
     /// Nil if there is no such page. If a command and a guide have the same name, the page has both.
     func page(on topic: String) throws -> Page? {
-        let guide: Guide? = Guide(rawValue: topic) ?? Guide.aliases[topic]
+        // The guide to fixes explains `apply`.
+        let guide: Guide? = topic == "apply" ? .fixes : Guide(rawValue: topic)
         if let page = commands.one(named: topic, guide: try? guide?.text(), edition) {
             return Page(name: "rehearse-\(topic)", section: 1, text: page.text)
         }
         guard let guide else { return nil }
-        guard guide.rawValue == topic else { return try self.page(on: guide.rawValue) }
         var page = Roff(
             name: guide.page, section: guide.section, summary: guide.summary, date: edition.date,
             source: edition.source)
@@ -44,19 +44,9 @@ struct Manual {
         return Page(name: guide.page, section: guide.section, text: page.text)
     }
 
-    /// For each alias of a guide, a page that makes man show that guide.
-    private var redirections: [Page] {
-        Guide.aliases.filter { !Manual.topics.contains($0.key) }.map { alias, guide in
-            // An alias is no command, even if its guide is on a command's page.
-            let section: Int = guide.section == 1 ? 7 : guide.section
-            let target: String = "man\(guide.section)/\(guide.page).\(guide.section)"
-            return Page(name: "rehearse-\(alias)", section: section, text: ".so \(target)\n")
-        }
-    }
-
     /// Writes the pages in the folder layout that man expects: man1/rehearse.1 and so on.
     func write(into folder: String) throws {
-        for page in try [overview] + Manual.topics.compactMap(page) + redirections {
+        for page in try [overview] + Manual.topics.compactMap(page) {
             let directory = URL(filePath: folder).appending(path: "man\(page.section)")
             try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
             try Data(page.text.utf8).write(to: directory.appending(path: "\(page.name).\(page.section)"))

@@ -12,9 +12,7 @@ struct OptionSection {
         "diff": ["--on", "--fail-on", "--patch", "--output"],
         "apply": ["--dry-run", "--yes", "--undo", "--recover", "--accept"],
         "capacity": ["--in", "--from", "--history", "--set", "--report", "--output"],
-        "tradeoff": ["--timeouts", "--set", "--report", "--output"],
         "clients": ["--client", "--scenario", "--report", "--output"],
-        "losses": ["--load", "--set", "--report", "--output"],
         "import": ["--output", "--namespace", "--history", "--force"],
         "watch": ["--output", "--kubernetes", "--namespace", "--web.listen-address"],
         "scenarios": ["--set", "--output"],
@@ -22,15 +20,10 @@ struct OptionSection {
         "timeline": ["--scenario", "--run", "--set", "--verbose", "--report"],
         "place": ["--file", "--explain", "--set", "--output"],
         "sweep": ["--scenario", "--vary", "--statistic", "--report", "--output"],
-        "compare-models": ["--scenario", "--statistic", "--report", "--output"],
-        "rare": ["--scenario", "--event", "--within", "--output"],
         "record": ["--output", "--duration", "--note", "--watch", "--namespace"],
         "replay": ["--set", "--fail-on", "--report", "--output"],
         "compare": ["--scenario", "--set", "--report", "--output"],
         "lab": ["--scenario", "--runs", "--server", "--set", "--output"],
-        "advise": ["--goal", "--patch", "--report", "--output"],
-        "maintenance": ["--patch", "--set", "--report", "--output"],
-        "restart": ["--times", "--set", "--report", "--output"],
     ]
 
     /// The groups of the rarer options. A name that means something else in one command gets its group from

@@ -1,7 +1,6 @@
 import ArgumentParser
-import Replay
+import Documents
 import ReplayAnswers
-import Results
 
 /// `--fail-on drift`, for the commands that compare a model with a real cluster.
 struct DriftGateOption: ParsableArguments {
@@ -14,19 +13,13 @@ struct DriftGateOption: ParsableArguments {
             valueName: "condition"))
     var condition: Condition?
 
-    func applied(to result: ReplayResult) -> ReplayResult {
-        var gated = result
-        if condition != nil { gated.addDriftGate() }
-        return gated
-    }
-
     /// Ends the command with the worse of the verdict and the gate.
-    func finish(_ result: ReplayResult, _ verdict: ReplayVerdict) throws {
+    func finish(_ result: ReplayResult) throws {
         let conditions = result.gate?.conditions ?? []
         for condition in conditions {
             Console.error("--fail-on drift: \(condition.verdict.rawValue): \(condition.found)")
         }
-        if verdict != .disagrees { try ExpectationStatus.check(conditions) }
-        throw ExitCode(verdict.exitStatus)
+        if result.verdict != .disagrees { try ExpectationStatus.check(conditions) }
+        throw ExitCode(result.verdict.exitStatus)
     }
 }

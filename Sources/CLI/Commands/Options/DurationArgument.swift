@@ -20,11 +20,3 @@ struct DurationArgument: ExpressibleByArgument {
 
     var defaultValueDescription: String { DurationText.text(ofNanoseconds: Double(nanoseconds)) }
 }
-
-extension DurationList: ExpressibleByArgument {
-    func validate(_ option: String, _ range: ClosedRange<Int64>, _ phrase: String) throws {
-        guard !values.isEmpty, values.allSatisfy(range.contains) else {
-            throw ValidationError("\(option) \(text): use durations from \(phrase), such as 1s,2s,5s")
-        }
-    }
-}

@@ -1,7 +1,7 @@
 import ArgumentParser
 import ClusterAnswers
+import Documents
 import Requests
-import Results
 
 /// The options for a gate: conditions on the result that decide the exit status, for use in CI.
 struct GateOptions: ParsableArguments {

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Dataset
 import FoundationEssentials
-import LiveCapacity
 import LiveCluster
+import LiveModel
 import ModelFile
 import ModelSources
 import RedisClient

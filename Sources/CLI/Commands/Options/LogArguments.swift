@@ -1,7 +1,6 @@
 import ArgumentParser
 import FoundationEssentials
 import InputFields
-import LogExports
 import LogIncidents
 import LogLines
 import ReplayAnswers

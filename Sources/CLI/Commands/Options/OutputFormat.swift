@@ -1,7 +1,6 @@
 import ArgumentParser
+import Documents
 import JSON
-import Reports
-import Results
 
 /// How results are written.
 enum OutputFormat: String, ExpressibleByArgument, CaseIterable {
@@ -36,19 +35,17 @@ extension OutputFormat {
     ///
     /// - Parameter isWide: whether to print more detail, in any format.
     func print(_ result: some Reportable, isWide: Bool = false) {
-        print(JSONValue(result), isWide: isWide, report: result.report(in:))
+        print(result, data: JSONValue(result), isWide: isWide)
     }
 
-    /// Only one of `document` and `report` is evaluated.
-    func print(_ document: @autoclosure () -> JSONValue, isWide: Bool = false, report: (Report.Room) -> Report) {
+    func print(_ result: some Reportable, data: @autoclosure () -> JSONValue, isWide: Bool = false) {
         let stream = ResultStream()
-        let room: Report.Room = isWide || self == .wide ? .wide : .narrow
+        var page: TerminalPage { result.document.text(isWide: isWide || self == .wide) }
         switch self {
-        case .table, .wide:
-            TerminalPage(report(room)).lines(width: Console.width, heading: Console.heading).forEach(stream.line)
-        case .markdown: stream.write(TerminalPage(report(room)).markdown)
-        case .json, .csv, .sarif, .junit: JSONWriter(output: stream).write(document())
-        case .yaml: YAMLWriter(output: stream).write(document())
+        case .table, .wide: Console.lines(of: page).forEach { stream.write($0 + "\n") }
+        case .markdown: stream.write(page.markdown)
+        case .json, .csv, .sarif, .junit: JSONWriter(output: stream).write(data())
+        case .yaml: YAMLWriter(output: stream).write(data())
         }
         stream.flush()
     }

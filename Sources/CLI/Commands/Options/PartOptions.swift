@@ -4,7 +4,7 @@ import FoundationEssentials
 import HelmCharts
 import WhatIfAnswers
 
-/// Options that distribute a sweep or a rare event over several machines: run one part here, or print a job file that
+/// Options that distribute a sweep over several machines: run one part here, or print a job file that
 /// runs all parts on a queue.
 struct PartOptions: ParsableArguments {
     @Option(

@@ -1,8 +1,8 @@
 import ArgumentParser
+import Documents
 import FoundationEssentials
 import Glibc
-import Reports
-import Results
+import WhatIfAnswers
 
 /// The output options of a command: the format to print, and an optional report file.
 struct OutputOptions<Formats: OutputFormats>: ParsableArguments {
@@ -95,11 +95,9 @@ struct ReportWriter {
     }
 
     /// Writes the report of an in-memory result. It is identical to the report built from the result's JSON.
-    func write(_ result: some Reportable) throws { try write(reports: [result.report(in: .file)]) }
+    func write(_ result: some Reportable) throws { try write(ReportSet([result.document.report])) }
 
-    func write(_ results: [ResultFile]) throws { try write(reports: ReportBuilder.reports(of: results)) }
-
-    private func write(reports: [Report]) throws {
+    func write(_ reports: ReportSet) throws {
         let text: String
         do {
             let page = HTMLPage(reports, gnuplot: gnuplot, date: Manual.Edition().date)
@@ -146,13 +144,6 @@ struct ReportWriter {
 extension OutputOptions {
     /// Writes the result of `what-if` or `diff`.
     func emit(comparison result: DiffResult) throws {
-        guard output.format == .table || output.format == .wide else {
-            return try emit(result) { _, stream in
-                stream.write(JUnit.text(of: result.gate?.conditions ?? result.conditions))
-            }
-        }
-        let screen = ComparisonScreen(result, width: Console.width, isWide: output.format == .wide)
-        ResultStream.print(screen.lines.map { Console.render($0) + "\n" }.joined())
-        try reporting.writer()?.write(result)
+        try emit(result) { _, stream in stream.write(JUnit.text(of: result.gate?.conditions ?? result.conditions)) }
     }
 }

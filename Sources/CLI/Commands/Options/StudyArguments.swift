@@ -1,6 +1,6 @@
 import ArgumentParser
 import ClusterAnswers
-import Reports
+import Documents
 import Requests
 
 /// The options of every command that answers one question with many simulations.
@@ -12,7 +12,7 @@ struct StudyArguments<Formats: OutputFormats>: ParsableArguments {
     @Option(
         name: .runs,
         help: ArgumentHelp(
-            "The number of runs of each event, 1 to 1000000. By default 100; overview, advise and maintenance use "
+            "The number of runs of each event, 1 to 1000000. By default 100; the overview uses "
                 + "fewer for more than 24 servers, or once a result is precise enough.",
             valueName: "n"))
     var requestedRuns: Int?

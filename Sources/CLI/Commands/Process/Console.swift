@@ -1,6 +1,6 @@
+import Documents
 import FoundationEssentials
 import Glibc
-import Reports
 import SavedText
 
 /// Standard error, for all output that is not a result.
@@ -37,10 +37,9 @@ enum Console {
     private static let narrowest = 40
     private static let unlimited = 10_000
 
-    private static let bold = "\u{1b}[1m"
     private static let plain = "\u{1b}[0m"
 
-    static func heading(_ text: String) -> String { resultsAreStyled ? bold + text + plain : text }
+    static func lines(of page: TerminalPage) -> [String] { page.lines(width: width).map(render) }
 
     /// A line with its colours. Control sequences in its own text are removed.
     static func render(_ line: StyledLine) -> String {
@@ -62,15 +61,5 @@ enum Console {
         case .unknown: "36"
         case .good: "32"
         }
-    }
-
-    /// Removes all terminal control sequences except those for headings.
-    static func printable(_ text: String) -> String {
-        guard resultsAreStyled else { return PrintableText.lines(of: text) }
-        let parts = text.split(separator: bold, omittingEmptySubsequences: false).map { part in
-            part.split(separator: plain, omittingEmptySubsequences: false)
-                .map { PrintableText.lines(of: String($0)) }.joined(separator: plain)
-        }
-        return parts.joined(separator: bold)
     }
 }

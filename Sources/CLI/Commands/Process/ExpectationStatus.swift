@@ -1,6 +1,5 @@
 import ArgumentParser
-import Reports
-import Results
+import Documents
 import Wording
 
 /// The exit statuses for expectations.
@@ -25,7 +24,7 @@ enum ExpectationStatus {
     }
 
     /// Exits with 2 if a condition fails, and with 3 if none does but one is undecided.
-    static func check(_ conditions: [OverviewResult.Condition]) throws {
+    static func check(_ conditions: [GateCondition]) throws {
         if conditions.contains(where: { $0.verdict == .failed }) { throw ExitCode(missed) }
         if conditions.contains(where: { $0.verdict == .undecided }) { throw ExitCode(undecided) }
     }

@@ -1,5 +1,6 @@
 import Glibc
 import JSON
+import SavedText
 
 /// Buffered standard output, for results only. Incomplete output is an error.
 final class ResultStream: TextOutput {
@@ -26,8 +27,8 @@ final class ResultStream: TextOutput {
         if buffer.count >= ResultStream.chunk { flush() }
     }
 
-    /// Writes a human-readable line. All terminal control sequences except those for headings are removed.
-    func line(_ text: String = "") { write(Console.printable(text) + "\n") }
+    /// Writes a human-readable line. All terminal control sequences are removed.
+    func line(_ text: String = "") { write(PrintableText.lines(of: text) + "\n") }
 
     /// Writes the buffered output, and ends the program if that fails. A closed pipe is not an error (`rehearse run ...
     /// | head`): the output is dropped, and the program goes on to its files and its exit status.

@@ -92,7 +92,7 @@ struct CommandHint: CustomStringConvertible {
             return CommandHint("the command comes first", firstWord, remainingArguments)
         }
         if question.words == [firstWord], question.scenarios.contains(firstWord), takes("--scenario", command) {
-            guard command == SweepCommand.self || command == CompareModelsCommand.self else { return nil }
+            guard command == SweepCommand.self else { return nil }
             let arguments = question.files + ["--scenario", firstWord] + typed.options.flatMap(\.words)
             return CommandHint("the scenario needs --scenario", name, arguments)
         }

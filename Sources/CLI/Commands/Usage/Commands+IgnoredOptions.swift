@@ -130,10 +130,6 @@ extension SweepCommand: OptionIgnoring {
     }
 }
 
-extension RareCommand: OptionIgnoring {
-    var ignoredOptions: [IgnoredOptions] { [.output(of: sharing)] }
-}
-
 extension ReportCommand: OptionIgnoring {
     var ignoredOptions: [IgnoredOptions] {
         let form = output.flatMap { try? ReportWriter.Form(of: $0) }
@@ -154,26 +150,6 @@ extension WatchCommand: OptionIgnoring {
     var ignoredOptions: [IgnoredOptions] {
         [IgnoredOptions(["--calm"], if: once, because: "--once does not wait for the end of an incident")]
     }
-}
-
-extension AdviseCommand: OptionIgnoring {
-    var ignoredOptions: [IgnoredOptions] { [.scenarioSettings()] }
-}
-
-extension MaintenanceCommand: OptionIgnoring {
-    var ignoredOptions: [IgnoredOptions] { [.scenarioSettings()] }
-}
-
-extension RestartCommand: OptionIgnoring {
-    var ignoredOptions: [IgnoredOptions] { [.scenarioSettings()] }
-}
-
-extension TradeoffCommand: OptionIgnoring {
-    var ignoredOptions: [IgnoredOptions] { [.scenarioSettings()] }
-}
-
-extension LossesCommand: OptionIgnoring {
-    var ignoredOptions: [IgnoredOptions] { [.scenarioSettings()] }
 }
 
 extension ReplayCommand: OptionIgnoring {

@@ -7,7 +7,7 @@ enum ScenarioFileOption {
     /// Replaces `--scenario tests/crash.yaml` with `--scenario crash`, and adds the file to the input.
     static func expanded(in commandLine: [String]) -> [String] {
         let commands: [any ParsableCommand.Type] = [
-            RunCommand.self, TimelineCommand.self, RareCommand.self, ClientsCommand.self, CompareCommand.self,
+            RunCommand.self, TimelineCommand.self, ClientsCommand.self, CompareCommand.self,
             LabCommand.self,
         ]
         guard let index = commandLine.lastIndex(where: { $0 == "--scenario" || $0.hasPrefix("--scenario=") }),

@@ -13,17 +13,17 @@ enum ObjectConversions {
 
     // MARK: ConfigMaps
 
-    /// Moves text from `binaryData` to `data`. A single legacy-encoded character in a comment makes kubectl put the
-    /// whole file there.
+    /// Moves text from `binaryData` to `data`. A single character that is not UTF-8, even in a comment, makes kubectl
+    /// put the whole file there. A server reads such a file, so that character becomes U+FFFD and is not refused.
     private static func withTexts(_ node: YAMLNode) -> YAMLNode {
         let existing = node["data"]?.entries ?? []
         let texts = (node["binaryData"]?.entries ?? []).compactMap { entry -> YAMLNode.Entry? in
             guard !existing.contains(where: { $0.key == entry.key }), let encoded = entry.value.text,
                 let bytes = Data(base64Encoded: encoded, options: .ignoreUnknownCharacters),
-                let text = try? DecodedText.of(Array(bytes), path: "")
+                TextBytes.firstControl(in: Array(bytes)) == nil
             else { return nil }
             var found = entry
-            found.value.content = .scalar(text, .quoted)
+            found.value.content = .scalar(String(decoding: bytes, as: UTF8.self), .quoted)
             return found
         }
         guard !texts.isEmpty else { return node }

@@ -122,7 +122,7 @@ package struct LearnedTimings {
     }
 
     private func isOverridden(_ key: String) -> Bool {
-        environment.provenance.contains { $0.path == "kubernetesTimings.\(key)" && $0.source == "--set" }
+        environment.provenance.contains { $0.path == "kubernetesTimings.\(key)" && $0.origin == .option }
     }
 
     // MARK: Distributions

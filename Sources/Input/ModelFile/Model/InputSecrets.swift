@@ -65,8 +65,8 @@ extension KnownSecrets {
 }
 
 extension LoadedModel {
-    /// The secrets that a patch could copy, because the servers' workloads or ConfigMaps have them. Any other occurrence is a
-    /// word of Rehearse's own scripts.
+    /// The secrets that a patch could copy, because the servers' workloads or ConfigMaps have them. Any other
+    /// occurrence is a word of Rehearse's own scripts.
     package var secretsOfServers: KnownSecrets {
         func texts(_ node: YAMLNode) -> [String] {
             node.text.map { [$0] } ?? (node.elements ?? node.entries?.map(\.value) ?? []).flatMap(texts)

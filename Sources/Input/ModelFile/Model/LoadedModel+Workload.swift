@@ -41,7 +41,7 @@ extension LoadedModel {
         }
         if demand.peak.factor > 1 { derived.insert(.load) }
         let changesStorage = model.environment.provenance.contains { setting in
-            ValueOrigin(setting.source) == .option
+            setting.origin == .option
                 && (setting.path.hasPrefix("nfs.") || setting.path.hasPrefix("disk."))
         }
         // Words such as `storage=local` arrive here as an fsync time of 0.
@@ -70,20 +70,18 @@ extension LoadedModel {
     private func originOfWrites(in demand: Demand) -> OriginOfWrites {
         let load = normalLoad
         let loadSource = source(of: .load) ?? Environment.Provenance.defaultSource
-        if ValueOrigin(loadSource) == .option { return .environment }
+        let loadOrigin: ValueOrigin = ValueOrigin(loadSource)
+        if loadOrigin == .option { return .environment }
         if let source = demand.source(of: "writes") {
             let isWorkloadRateHigher = demand.writes.value > load * Double(model.shape.masters)
             // An import has written the same measurement to both files, and only the workload is measured again.
             let isCopy = ValueOrigin.isOneImport(writes: source, load: loadSource)
-            let yieldsToHistory =
-                source.hasPrefix(ValueOrigin.historyPrefix)
-                && (ValueOrigin(loadSource).yieldsToHistory
-                    || loadSource == Environment.Provenance.defaultSource)
-            return ValueOrigin(source) == .option || isWorkloadRateHigher || isCopy || yieldsToHistory
+            let origin: ValueOrigin = demand.origin(of: "writes")
+            let yieldsToHistory = origin == .history && (loadOrigin.yieldsToHistory || loadOrigin == .omitted)
+            return origin == .option || isWorkloadRateHigher || isCopy || yieldsToHistory
                 ? .workload : .environment
         }
-        let isLoadStated =
-            loadSource != Environment.Provenance.defaultSource && !Environment.Provenance.isGuess(loadSource)
+        let isLoadStated = loadOrigin != .omitted && loadOrigin != .guess
         let keepsLoad = isLoadStated || demand.keys.value == 0 || load >= SystemModel.defaultLoad
         return keepsLoad ? .environment : .assumption
     }

@@ -67,10 +67,11 @@ package struct Assumption: Sendable, Equatable {
         case stated
 
         package init(source: String) {
-            switch source {
-            case "default": self = .default
-            case "--set": self = .set
-            default: self = Environment.Provenance.isGuess(source) ? .guess : .stated
+            switch ValueOrigin(source) {
+            case .omitted: self = .default
+            case .option: self = .set
+            case .guess: self = .guess
+            case .stated, .statedMeasurement, .measurement, .history: self = .stated
             }
         }
     }

@@ -31,6 +31,8 @@ extension FoundFiles {
             let path: String = tree.path(name)
             guard folders.contains(where: { path.hasPrefix($0 + "/") }) else { continue }
             let file: SourceFile? = Self.mayHoldText(name) ? try? SourceFile.read(path) : nil
+            // YAML that can't be read may describe the cluster, so it is left for the reader, which reports the cause.
+            if file == nil, name.hasSuffix(".yaml") || name.hasSuffix(".yml") { continue }
             let documents: [YAMLNode] = file.flatMap { try? YAMLReader.documents(of: $0) } ?? []
             if let file, Self.describesCluster(file, documents) { continue }
             sources.insert(name)

@@ -22,7 +22,7 @@ package struct PlannedInputs {
             switch override.reach {
             case .directive(let name): directives.append((name, override.value, override.location))
             case .environment(let path): environment.append((path, override.value, override.location))
-            case .parameter, .demand, .workers:
+            case .parameter, .demand:
                 log.error(
                     at: override.location, "a scenario's parameter", "a goal has no scenario", instead: "remove it")
             }

@@ -12,8 +12,8 @@ package struct ClusterCreation {
         case create(hosts: [String], replicas: Int)
         /// `--cluster add-node`; `existing` is a server of the cluster.
         case add(server: String, existing: String, isReplica: Bool, master: String?)
-        /// `CLUSTER REPLICATE`. It is not certain if it is in a branch that a new cluster may skip, such as one for pods
-        /// that are added later.
+        /// `CLUSTER REPLICATE`. It is not certain if it is in a branch that a new cluster may skip, such as one for
+        /// pods that are added later.
         case replicate(server: String, master: String, isCertain: Bool = true)
 
         package var isCreation: Bool { if case .create = self { true } else { false } }

@@ -212,7 +212,8 @@ package struct ServerStartup {
             .fails(
                 "the server can't write nodes.conf, because \(reason)",
                 advice:
-                    "set storage.nodeConfVolume: true, with a nodeConfVolumeClaimTemplate and podSecurityContext.fsGroup"
+                    "set storage.nodeConfVolume: true, with a nodeConfVolumeClaimTemplate and "
+                    + "podSecurityContext.fsGroup"
             )
         }
         let image: String = pods.container.image

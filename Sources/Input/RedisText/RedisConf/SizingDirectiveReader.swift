@@ -62,8 +62,10 @@ package enum SizingDirectiveReader {
         } else if name == "no-appendfsync-on-rewrite" {
             directives.skipsFsyncDuringChild = value == "yes"
         } else if let kind = ChildKind.allCases.first(where: { $0.incrementalFsyncDirective == name }) {
-            directives.incrementalFsyncs.remove(kind)
-            if value == "yes" { directives.incrementalFsyncs.insert(kind) }
+            let earlier: [ChildKind] = directives.incrementalFsyncs
+            directives.incrementalFsyncs = ChildKind.allCases.filter {
+                $0 == kind ? value == "yes" : earlier.contains($0)
+            }
         } else if name == "save" {
             directives.savePoints = SavePoint.list(words)
         } else {

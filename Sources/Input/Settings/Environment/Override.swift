@@ -15,8 +15,6 @@ package struct Override {
         case parameter(String)
         /// A setting of the workload, which `DemandReader` reads.
         case demand([String])
-        /// The number of workers, which `AlternativeReader` applies.
-        case workers
     }
 
     package var reach: KeyScope
@@ -31,8 +29,6 @@ package struct Override {
         YAMLNode(content: .scalar(value, value.isEmpty ? .quoted : .plain), location: location)
     }
 
-    package static let workersKey: String = "cluster.workers"
-
     private static let shortcuts: [(key: String, path: [String])] = [
         ("engine", ["engine"]), ("kubernetes", ["kubernetes", "version"]), ("cluster.masters", ["cluster", "masters"]),
         ("cluster.replicas-per-master", ["cluster", "replicasPerMaster"]), ("cluster.zones", ["cluster", "zones"]),
@@ -40,7 +36,7 @@ package struct Override {
     ]
 
     /// The shortcut keys, which environment.yaml, redis.conf and scenarios don't have under these names.
-    package static var keys: [String] { shortcuts.map(\.key) + [workersKey] }
+    package static var keys: [String] { shortcuts.map(\.key) }
 
     /// Whether this is the exact name of a setting.
     package static func isKey(_ key: String) -> Bool { reach(of: key) != nil }
@@ -83,7 +79,6 @@ package struct Override {
         if let shortcut = shortcuts.first(where: { Spelling.plain($0.key) == Spelling.plain(key) }) {
             return .environment(shortcut.path)
         }
-        if Spelling.plain(key) == Spelling.plain(workersKey) { return .workers }
         let parts = key.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
         guard !parts.contains("") else { return nil }
         if parts.count > 1, parts[0] == "demand" { return .demand(parts.map { String($0) }) }

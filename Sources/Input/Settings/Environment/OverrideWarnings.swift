@@ -31,7 +31,6 @@ package struct OverrideWarnings {
     private func whyIneffective(_ override: Override) -> String? {
         switch override.reach {
         case .parameter, .demand: return nil
-        case .workers: return model.kubernetes == nil ? "the input has no Kubernetes objects" : nil
         case .directive(let name):
             // I/O threads can leave the thread's limit undecided.
             if SizingDirectiveReader.follows(name) || name == "io-threads" { return nil }

@@ -17,14 +17,13 @@ package struct SettingGroup: Sendable {
                 "kubernetes": "The scheduler's rules, `1.17` or `current`. The default comes from the workers.",
                 "cluster.masters": "The number of shards.",
                 "cluster.replicas-per-master": "The number of replicas in each shard.",
-                "cluster.workers":
-                    "With --set, on Kubernetes: the number of workers. New ones stay empty, unlike with workers=N.",
                 "cluster.zones": "Without Kubernetes: the number of zones, with a host for each server.",
                 "cluster.racks-per-zone": "Without Kubernetes: the number of racks in a zone.",
                 "cluster.addresses": "Whether the addresses in CLUSTER NODES are `hosts` or `pods`.",
                 "environment.redis.statefulSet": "`NAME` or `NAMESPACE/NAME`, if the files have several clusters.",
                 "environment.storage": "Without Kubernetes: `local` or `nfs`.",
                 "environment.load": "Writes per second on each master.",
+                "environment.wait": "Whether clients send `WAIT 1` after each write, and repeat it unless confirmed.",
             ]),
         SettingGroup(
             title: "Workload", prefix: "demand.", note: "Amounts are for the whole cluster.",
@@ -199,7 +198,7 @@ package struct SettingGroup: Sendable {
             ]),
         SettingGroup(
             title: "Disturbances", prefix: "environment.disturbances.",
-            note: "`tradeoff` and `advise` estimate false failovers from these.",
+            note: "`what-if` estimates false failovers from these.",
             settings: [
                 "forkPause": "The pause of a server that forks. With a workload, it follows from the memory.",
                 "forkPausesPerMonth": "Its rate per server. With a workload, it follows from snapshots and rewrites.",

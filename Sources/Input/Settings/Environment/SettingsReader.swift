@@ -28,6 +28,13 @@ package struct SettingsReader {
         readDisturbances(spec)
         readNumber(spec, "load", "load", in: 0...1_000_000, "a number of writes per second per master", \.load)
         rejectNegligibleLoad(spec)
+        readWait(spec)
+    }
+
+    private mutating func readWait(_ spec: Fields) {
+        guard let node = spec.take("wait"), let flag = Scalars.boolean(node, "wait", log) else { return }
+        environment.clientsWait = flag
+        recordSource("wait", "\(flag)", sourceOfScalar(nil, node))
     }
 
     /// Below one write per 1000 s, a simulation of minutes can't be distinguished from one without load.

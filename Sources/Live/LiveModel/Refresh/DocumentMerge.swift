@@ -1,8 +1,8 @@
 import SavedText
 import SystemModel
 
-/// A three-way merge of environment.yaml or demand.yaml. `base` is the text that the earlier import wrote, `old` is that
-/// text with the user's edits, and `new` is today's import.
+/// A three-way merge of environment.yaml or demand.yaml. `base` is the text that the earlier import wrote, `old` is
+/// that text with the user's edits, and `new` is today's import.
 struct DocumentMerge {
     private(set) var text: String = ""
     /// The paths of the user's settings, without `spec`.

@@ -141,7 +141,9 @@ extension ClusterSimulation {
         case .kill(_, let restart, let newAddress):
             for p in targets {
                 withVictim(p) {
+                    pods?.pods[p].stop.restartsAt = restart.map { now + $0 }
                     die(p, closesSockets: true)
+                    guard pods == nil else { return }
                     restartLater(p, restart ?? model.restartPolicy.delayAfterCrash, newAddress: newAddress)
                 }
             }

@@ -100,7 +100,7 @@ extension ClusterSimulation {
 
     private func forkIfDue(_ p: Int) {
         let isFree: Bool = processes[p].state == .running && processes[p].stalledUntil <= now
-        guard isFree, !processes[p].shutdownRequested, !hasChild(p), !links[p].state.awaitsDataset, !isLoadingRDB(p),
+        guard isFree, !processes[p].shutdownRequested, !hasChild(p), !awaitsDataset(p), !isLoadingRDB(p),
             let kind = children[p].request ?? ChildKind.allCases.first(where: { children[p][due: $0] <= now })
         else { return }
         let isRequested: Bool = children[p].request != nil
@@ -140,7 +140,9 @@ extension ClusterSimulation {
     // MARK: Running
 
     /// Whether it has a child for a snapshot, a rewrite or a full resync (hasActiveChildProcess).
-    func hasChild(_ p: Int) -> Bool { storage.childWrites[p] != nil || links[p].copies.childEnds > now }
+    func hasChild(_ p: Int) -> Bool { storage.childWrites[p] != nil || hasResyncChild(p) }
+
+    func pauseWritesForGood(_ p: Int) { processes[p].writesPausedUntil = Self.never }
 
     /// A child that the scenario has asked for is still to run, or is running.
     var awaitsRequestedChild: Bool {
@@ -153,7 +155,7 @@ extension ClusterSimulation {
     /// The time since which `no-appendfsync-on-rewrite` has suspended the fsyncs of the AOF; nil if it does not now.
     func unsyncedSince(_ p: Int) -> Int64? {
         guard hasChild(p), load(of: p).children.skipsFsync else { return nil }
-        return storage.childWrites[p]?.began ?? links[p].copies.childBegan
+        return storage.childWrites[p]?.began ?? startOfResyncChild(p)
     }
 
     func childStep(_ p: Int, _ step: UInt32) { if children[p].step == step { advanceChild(p) } }
@@ -185,7 +187,7 @@ extension ClusterSimulation {
 
     private func completeChild(_ p: Int, _ write: ChildWrite) {
         if write.kind == .snapshot {
-            links[p].history.save(as: links[p].history.id, at: write.offset)
+            saveHistory(of: p, at: write.offset)
             if children[p].savedAt != nil { children[p].savedAt = write.began }
         }
         if write.isRequested { note(p, "has completed its \(write.kind.noun)") }

@@ -114,12 +114,15 @@ extension ClusterSimulation {
     func supersede(_ deposed: Int, for winner: Int) {
         guard deposed >= 0, deposed != winner, underLoad else { return }
         let successorPosition = position(of: winner)
-        links[deposed].losses.successorPosition = successorPosition
-        links[deposed].losses.lagAtFailover = position(of: deposed) - successorPosition
-        // WAIT 1 accepts any replica's acknowledgement: writes that another replica had but the winner lacks are still
-        // lost. They are a part of the writes that `countLoss` adds, but are known only now.
-        let highestPosition = replicas(of: deposed).map(position).max() ?? successorPosition
-        outcome.confirmedWritesLost += wholeWrites(in: highestPosition - successorPosition, of: deposed)
+        if model.environment.clientsWait {
+            // WAIT 1 accepts any replica's acknowledgement, so writes that another replica has but the winner lacks are
+            // still lost.
+            let highestPosition = replicas(of: deposed).map(position).max() ?? successorPosition
+            lose(highestPosition - successorPosition, of: deposed, .notReplicated)
+        } else {
+            links[deposed].losses.successorPosition = successorPosition
+            links[deposed].losses.lagAtFailover = position(of: deposed) - successorPosition
+        }
         links[deposed].losses.history = History.noID
     }
 

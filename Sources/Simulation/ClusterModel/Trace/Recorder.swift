@@ -266,5 +266,6 @@ extension ClusterSimulation {
             outcome.brokenSlot = brokenSlots.first
             traceObstacle(at: horizon)
         }
+        outcome.checkInvariants()
     }
 }

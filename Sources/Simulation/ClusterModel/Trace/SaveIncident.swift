@@ -59,7 +59,7 @@ extension ClusterSimulation {
 
     /// The main thread writes the snapshot, so the server answers neither clients nor the cluster bus until its exit.
     func beginFinalSnapshot(_ p: Int, at time: Int64) {
-        processes[p].writesPausedUntil = Self.never
+        pauseWritesForGood(p)
         if holdsShard(p) {
             let duration = Int64(load(of: p).saveSeconds * 1e9)
             if isMasterWithSlots(p) { record(SaveIncident(.finalSnapshot, of: p, .snapshot, time: duration)) }

@@ -1,25 +1,9 @@
 import FoundationEssentials
 
-/// The first line of a part's file, which identifies the job and the part.
-///
-/// With `--part 3/40`, a computer simulates one part of a long job, and writes one JSON line for each run.
-protocol PartHeading: Codable, Equatable, Sendable {
-    static var currentFormat: String { get }
-    var format: String { get }
-    /// This part's number, from 1.
-    var part: Int { get set }
-    /// The number of parts of the job.
-    var parts: Int { get }
-    /// The command line for the whole job, without the program's name.
-    var command: [String] { get }
-    /// The number of runs over all parts, for the whole job or for each of its alternatives.
-    var replications: Int { get }
-    /// The number of runs in a part, one per line.
-    func size(of part: SweepPart) -> Int
-}
-
 /// The files of all parts of one job, read in any order. Duplicates count once.
-struct PartFiles<Header: PartHeading> {
+struct PartFiles {
+    typealias Header = PartHeader
+
     let header: Header
     /// The files by part number, from 1.
     private let parts: [Int: Part]
@@ -43,17 +27,21 @@ struct PartFiles<Header: PartHeading> {
         }
     }
 
-    init(_ contents: PartContents) throws(JournalError) {
+    /// Each file is read only once, because some may be pipes.
+    init(_ paths: [String]) throws(JournalError) {
         var firstFile: (header: Header, path: String)?
         var parts: [Int: Part] = [:]
-        for (path, data) in contents.files {
+        for path in paths {
+            guard let data = try? Data(contentsOf: URL(filePath: path), options: .mappedIfSafe) else {
+                throw JournalError(path, why: "it can't be read", joinAdvice: "pass the part files")
+            }
             guard let headerEnd = data.firstIndex(of: LineFile.newline),
                 let header = try? JSONDecoder().decode(Header.self, from: data[..<headerEnd]),
                 Self.isValid(header)
             else {
                 throw JournalError(
-                    path, why: "it is not the same kind of part as the first file",
-                    joinAdvice: "pass files that `--part` wrote for the same study")
+                    path, why: "it is not a part of a sweep",
+                    joinAdvice: "pass files that `sweep --part` wrote; `report` opens other results")
             }
             if let firstFile, !Self.areOfSameJob(firstFile.header, header) {
                 throw JournalError(
@@ -108,38 +96,5 @@ struct PartFiles<Header: PartHeading> {
                     joinAdvice: "run its command again to resume it")
             }
         }
-    }
-}
-
-/// The contents of the part files, each read only once because some may be pipes.
-package struct PartContents {
-    package enum Kind { case sweep, rareEvent }
-
-    /// Determined by the first line of the first file.
-    package let kind: Kind
-    let files: [(path: String, data: Data)]
-
-    package init(_ paths: [String]) throws(JournalError) {
-        var files: [(path: String, data: Data)] = []
-        for path in paths {
-            do { files.append((path, try Data(contentsOf: URL(filePath: path), options: .mappedIfSafe))) } catch {
-                throw JournalError(path, why: "it can't be read", joinAdvice: "pass the part files")
-            }
-        }
-        guard let first = files.first else {
-            throw JournalError("", why: "no file was given", joinAdvice: "pass the part files")
-        }
-        struct FormatHeader: Codable { var format: String }
-        let headerEnd = first.data.firstIndex(of: LineFile.newline)
-        let header = headerEnd.flatMap { try? JSONDecoder().decode(FormatHeader.self, from: first.data[..<$0]) }
-        switch header?.format {
-        case PartHeader.currentFormat: kind = .sweep
-        case RarePartHeader.currentFormat: kind = .rareEvent
-        default:
-            throw JournalError(
-                first.path, why: "it is not a part of a sweep or a rare-event study",
-                joinAdvice: "pass files that `--part` wrote")
-        }
-        self.files = files
     }
 }

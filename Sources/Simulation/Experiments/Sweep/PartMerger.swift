@@ -4,9 +4,9 @@ import FoundationEssentials
 package struct PartMerger {
     /// The command line for the whole sweep.
     package var command: [String] { files.header.command }
-    private let files: PartFiles<PartHeader>
+    private let files: PartFiles
 
-    package init(_ contents: PartContents) throws(JournalError) { files = try PartFiles(contents) }
+    package init(_ paths: [String]) throws(JournalError) { files = try PartFiles(paths) }
 
     /// Writes the journal, from which the sweep's command answers without simulating.
     package func write(to path: String) throws(JournalError) {

@@ -37,8 +37,9 @@ package struct SweepPart: Sendable, Equatable, CustomStringConvertible {
     }
 }
 
-/// The first line of a part's file.
-struct PartHeader: PartHeading {
+/// The first line of a part's file. With `--part 3/40`, a computer simulates one part of a long job, and writes one
+/// JSON line for each run.
+struct PartHeader: Codable, Equatable, Sendable {
     static let currentFormat = "rehearse.part/v1"
 
     var format = PartHeader.currentFormat
@@ -47,8 +48,10 @@ struct PartHeader: PartHeading {
     var alternatives: [String]
     /// The number of runs of each alternative, over all parts.
     var replications: Int
+    /// This part's number, from 1.
     var part: Int
     var parts: Int
+    /// The command line for the whole job, without the program's name.
     var command: [String]
     var timeUnit = "ns"
 

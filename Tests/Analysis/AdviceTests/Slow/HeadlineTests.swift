@@ -11,8 +11,8 @@ import SystemModel
 import Testing
 
 @testable import AdviceTests
+@testable import Documents
 @testable import Planning
-@testable import Results
 @testable import Studies
 
 /// The headline of a result: how long an operation takes, the problems that remain at its end, and the best fix.
@@ -32,15 +32,15 @@ struct HeadlineTests {
 
     /// The median downtime of a rolling restart, ms.
     private func restart(_ model: SystemModel) throws -> Double {
-        try #require(try model.operation(.rollingRestart, runs: 6).anySlot.p50)
+        try model.result(of: .rollingRestart, runs: 6).downtime.p50.value / 1e6
     }
 
     @Test func aRestartIsDoneHoweverLongItTakes() throws {
         let model = try ThreeZones().load(large[0], large[1]).model
-        let row = try model.operation(.rollingRestart, runs: 6)
-        #expect(row.end == .done && row.aftermath.recovered.value == 1)
+        let result: FaultResult = try model.result(of: .rollingRestart, runs: 6)
+        #expect(!result.hangs && result.aftermath.recovered.value == 1)
         // Six restarts, each of which spends 100 s loading.
-        #expect((600e3..<1500e3).contains(try #require(row.takes?.p50)))
+        #expect((600e9..<1500e9).contains(try #require(Durations(result.runs.compactMap(\.workDuration))).p50.value))
     }
 
     /// Six servers, each of which is down for 3 s. All of them are checked once a second.
@@ -62,14 +62,13 @@ struct HeadlineTests {
 
     @Test func aDrainSaysWhatItLeavesBehind() throws {
         let model = try ThreeZones().load().model
-        let row = try model.operation(.drain("w3"))
-        #expect(row.end == .done && row.anySlot.p50 ?? .infinity < 200)
-        let sentence = try #require(row.remains)
+        let result: FaultResult = try model.result(of: .drain("w3"))
+        #expect(!result.hangs && result.downtime.p50.value < 200e6)
+        let sentence: String = try #require(try EndState(model, .drain("w3"))).sentence
         #expect(sentence.hasPrefix("Slots 10923-16383 have no replica at the end: redis-2 stays Pending until w3"))
         #expect(sentence.contains("its volume is bound to c") && sentence.contains("anti-affinity keeps it off w6"))
         #expect(try model.proposal(.spareWorker).title == "Add a spare worker like w1 in a")
-        let spared = try model.layout(after: .spareWorker).operation(.drain("w1"))
-        #expect(spared.remains == nil)
+        #expect(try EndState(model.layout(after: .spareWorker), .drain("w1")) == nil)
     }
 
     @Test func aLostZoneIsNamedWithWhoWasTogetherThere() throws {
@@ -142,6 +141,17 @@ struct HeadlineTests {
 }
 
 extension EndState {
+    /// Built from those of a fault's runs that end with a problem.
+    fileprivate init?(_ model: SystemModel, _ fault: Fault) throws {
+        let assessment = Assessment(model, runs: 8)
+        let runs: [FaultRun] = try assessment.result(of: fault, triesFullest: false).runs
+        self.init(
+            runs.filter { !$0.isRecovered || !$0.outcome.missing.isEmpty }.prefix(4).map { run in
+                let simulation: ClusterSimulation = assessment.simulation(repeating: run)
+                return EndStateReader(model).sentence(simulation, simulation.replicate(run.outcome.runNumber))
+            })
+    }
+
     /// Built from the given runs.
     fileprivate init?(_ model: SystemModel, _ scenario: Scenario, runCount numbers: [Int], _ effort: Effort) {
         let reader = EndStateReader(model)

@@ -11,48 +11,23 @@ import Testing
 
 @testable import AdviceTests
 @testable import ClusterAnswers
+@testable import Documents
 @testable import Planning
 @testable import Requests
-@testable import Results
 @testable import Runbook
 @testable import Studies
 
 @Suite struct MaintenanceTests {
-    private static let reference = Result {
-        try MaintenanceResult.answer(StudyOptions(model: "two-nodes-six-pods", runs: 8), goal: PlanGoal()).result
+    /// The result of some work on the reference cluster with these fixes.
+    private func result(of work: Fault, with fixes: Set<Proposal.Kind> = []) throws -> FaultResult {
+        try Planner().model(with: fixes).result(of: work)
     }
 
-    private func row(_ name: String) throws -> MaintenanceResult.Operation {
-        try #require(try Self.reference.get().works.first { $0.name == name })
-    }
-
-    private func median(_ name: String) throws -> Double { try #require(try row(name).anySlot.p50) }
-
-    @Test("maintenance, restart and advise show the figures of the overview")
-    func sameFigures() throws {
+    @Test("Each step of the plan names its benefit")
+    func benefits() throws {
         let options = try StudyOptions(model: "two-nodes-six-pods", runs: 8)
-        let overview = try OverviewSurvey(options: options, scope: .events).answer().result.clusters[0]
-        func downtime(_ id: String) throws -> Double {
-            try #require(overview.events.first { $0.id == id }?.downtime.p50)
-        }
-        #expect(try median("rolling restart") == downtime("rolling-restart"))
-        #expect(try max(median("draining node1"), median("draining node2")) >= downtime("drain"))
-        let restart = try RestartResult.answer(options, times: nil).result
-        #expect(try restart.asModelled?.outage.p50 == downtime("delete-master"))
-        #expect(try restart.crashed?.outage.p50 == downtime("kill-master"))
-        let advice = try AdviseResult.answer(options, plan: PlanRequest()).result
-        #expect(advice.study.answer.lowercased().hasPrefix(overview.headline))
-        #expect(try advice.faults.first { $0.fault.hasPrefix("NFS") }?.outage.p50 == downtime("nfs-stall"))
-        let steps = advice.proposals.compactMap(\.afterEarlierSteps)
-        #expect(steps.count > 1 && steps.allSatisfy { $0.benefit != nil })
-        // announce-ip changes nothing for the servers.
-        #expect(steps.count { $0.measures.isEmpty } == 1)
-    }
-
-    @Test("restart says that a quick return loses the keys of a cache")
-    func emptyReturn() throws {
-        let restart = try RestartResult.answer(StudyOptions(model: "session-cache", runs: 2), times: nil).result
-        #expect(restart.study.answer.hasPrefix("A master can come back empty, and then keys are lost"))
+        let fixes = try OverviewSurvey(options: options, scope: .everything).answer().result.clusters[0].fixes
+        #expect(fixes.count > 1 && fixes.allSatisfy { $0.benefit != nil })
     }
 
     @Test("A plan that meets a goal still names the fatal layout that maintenance leaves")
@@ -61,7 +36,7 @@ import Testing
         var survey = OverviewSurvey(options: options, scope: .everything)
         survey.request.replaceGoal(by: try Gate("drain", file: nil))
         let plan = try #require(try survey.answer().result.clusters[0].plan)
-        #expect(plan.cautions?.contains { $0.hasPrefix("Still WARN: some worker") } == true)
+        #expect(plan.cautions.contains { $0.hasPrefix("Still WARN: some worker") })
     }
 
     @Test("Another replica is not credited with the roles that the failback job repairs")
@@ -74,32 +49,40 @@ import Testing
     }
 
     @Test func handingOverFirstLeavesHardlyAnOutage() throws {
-        let plain = try median("rolling restart")
-        #expect(try plain > 10e3 && median("rolling restart with CLUSTER FAILOVER first") < plain / 5)
-        #expect(try row("rolling restart").pods.compactMap(\.unserved.value).reduce(0, +) >= plain / 2)
+        let plain: Double = try result(of: .rollingRestart).downtime.p50.value
+        #expect(try plain > 10e9 && result(of: .rollingRestart, with: [.handOver]).downtime.p50.value < plain / 5)
     }
 
     @Test func chargesEachMomentToOnePodThatWent() throws {
-        let drain = try row("draining node1")
-        let caused = drain.pods.compactMap(\.caused.value)
-        let mean = try #require(drain.anySlot.mean)
-        #expect((caused.reduce(0, +) - mean).magnitude < 1)
+        let assessment = Assessment(try Models.load("two-nodes-six-pods"), runs: 8)
+        let runs: [FaultRun] = try assessment.result(of: .drain("node1"), triesFullest: false).runs
+        var caused = [Double](repeating: 0, count: 6)
+        for run in runs {
+            let simulation: ClusterSimulation = assessment.simulation(repeating: run)
+            let victims: [Int] = simulation.replicate(run.outcome.runNumber).victims
+            for span in UnservedSpan.all(simulation.recorder.servingChanges, victims: victims, until: run.length) {
+                caused[span.server] += Double(span.until - span.from)
+            }
+        }
+        let total: Double = runs.map(\.downtime).reduce(0, +)
+        #expect((caused.reduce(0, +) - total).magnitude < 1e6 * Double(runs.count))
         // redis-app-1, 2 and 4 stay on node2.
-        #expect(caused[0] > 0.9 * mean && caused[1] + caused[2] + caused[4] < 0.05 * mean)
+        #expect(caused[0] > 0.9 * total && caused[1] + caused[2] + caused[4] < 0.05 * total)
     }
 
     /// node2 holds two of three masters. Evicting them together loses the quorum; evicted one at a time, they fail
     /// over.
     @Test func aBudgetKeepsTheMajority() throws {
-        let inTurn = "draining node2 with a PodDisruptionBudget and CLUSTER FAILOVER first"
-        #expect(try median(inTurn) < median("draining node2"))
-        #expect(try row(inTurn).aftermath.recovered.value == 1)
+        let inTurn: FaultResult = try result(of: .drain("node2"), with: [.disruptionBudget, .handOver])
+        #expect(try inTurn.downtime.p50.value < result(of: .drain("node2")).downtime.p50.value)
+        #expect(inTurn.aftermath.recovered.value == 1)
     }
 
     @Test("An upgrade's duration includes the waiting that the simulation skips")
     func upgradeDuration() throws {
         let model = try Planner().model(with: [.handOver, .disruptionBudget, .dataBeforeNext, .rejoin])
-        let duration = try #require(try model.operation(.upgrade(["node1", "node2"]), runs: 2).takes?.p50) * 1e6
+        let runs: [FaultRun] = try model.result(of: .upgrade(["node1", "node2"]), runs: 2).runs
+        let duration: Double = try #require(Durations(runs.compactMap(\.workDuration))).p50.value
         let waiting = Double(2 * UpgradeProcedure(model).timeBetweenDrains)
         #expect(duration > waiting && duration < waiting + 300e9)
     }
@@ -154,10 +137,8 @@ import Testing
 
     /// If the StatefulSets restart together, a master and its replica may be down at the same time.
     @Test func severalSetsCanBeRestartedInTurn() throws {
-        let options = try StudyOptions(model: "../Tests/Fixtures/FixedModels/leaders-and-followers", runs: 1)
-        let several = try MaintenanceResult.answer(options, goal: PlanGoal()).result
-        #expect(several.works.contains { $0.work == Maintenance.restartInTurn.name })
-        #expect(try !Self.reference.get().works.contains { $0.work == Maintenance.restartInTurn.name })
+        let model: SystemModel = try Models.load("../Tests/Fixtures/FixedModels/leaders-and-followers")
+        #expect(try !model.result(of: .restartInTurn, runs: 1).hangs)
     }
 
     private func changed(_ change: (inout KubernetesDeployment) -> Void) throws -> SystemModel {
@@ -168,10 +149,6 @@ import Testing
         return model
     }
 
-    private func end(_ fault: Fault, _ model: SystemModel) throws -> MaintenanceResult.End {
-        try model.operation(fault).end
-    }
-
     @Test func aRolloutWithAPodThatFitsNowhereIsNeverDone() throws {
         let crowded = try changed { deployment in
             deployment.placement = nil
@@ -180,21 +157,20 @@ import Testing
                 roster.changeSets { $0.template.spec.affinity.podAnti.required = [apart] }
             }
         }
-        #expect(try end(.rollingRestart, crowded) == .hangs)
-        #expect(try end(.rollingRestart, Models.load("two-nodes-six-pods")) == .done)
+        #expect(try crowded.result(of: .rollingRestart).hangs)
+        #expect(try !Models.load("two-nodes-six-pods").result(of: .rollingRestart).hangs)
     }
 
     @Test func aPodThatStartsSlowlyIsNotStuck() throws {
         let slowDisks: SystemModel = try Models.load(
             "../Tests/Fixtures/FixedModels/gke-sessions/today", "environment.kubernetesTimings.diskMove=8min")
-        #expect(try end(.drain("gke-prod-cache-3f1a9c2e-7kq2"), slowDisks) == .done)
+        #expect(try !slowDisks.result(of: .drain("gke-prod-cache-3f1a9c2e-7kq2")).hangs)
     }
 
     @Test func underOnDeleteNobodyIsReplaced() throws {
         let model = try changed { $0.changeRoster { $0.changeSets { $0.updateStrategy = .onDelete } } }
-        #expect(try end(.rollingRestart, model) == .nothingReplaced)
-        #expect(try model.operation(.rollingRestart).aftermath.recovered.value == 0)
-        #expect(try end(.drain("node1"), model) == .done)
+        #expect(MaintenanceGoal(work: .rollingRestart, deployment: try #require(model.kubernetes)).replacesNoPod)
+        #expect(try !model.result(of: .drain("node1")).hangs)
     }
 
     @Test func drainsAskTheBudgetThatThereIs() throws {
@@ -203,9 +179,8 @@ import Testing
             strict.rule = .maxUnavailable(.count(0))
             deployment.objects.podDisruptionBudgets = [strict]
         }
-        #expect(try end(.drain("node1"), model) == .hangs)
-        let measures = try Models.load("two-nodes-six-pods").measures(of: [.drain], afterChangeTo: model)
-        #expect(measures.contains { $0.name == "a drain of node1 is ever done" && $0.effect == .worse })
+        #expect(try model.result(of: .drain("node1")).hangs)
+        #expect(try !Models.load("two-nodes-six-pods").result(of: .drain("node1")).hangs)
         #expect(model.proposals().first { $0.kind == .disruptionBudget }?.title.hasPrefix("Raise") == true)
     }
 
@@ -213,12 +188,11 @@ import Testing
         let changes = [(-9, 0), (-5, -1), (-2, 1), (4, -1), (10, 0)].map { time, process in
             ServingChange(time: time, part: 0, process: process)
         }
-        #expect(UnservedSpan.ofEachRange(changes, until: 20) == [UnservedSpan(from: 4, until: 10, server: 1)])
+        #expect(UnservedSpan.all(changes, victims: [], until: 20) == [UnservedSpan(from: 4, until: 10, server: 1)])
     }
 
     @Test func bareProcessesAreNotDrained() throws {
-        #expect(throws: (any Error).self) {
-            try MaintenanceResult.answer(StudyOptions(model: "six-processes", runs: 1), goal: PlanGoal())
-        }
+        let loaded = try ModelReader.read(directory: "\(Models.directory)/six-processes")
+        #expect(throws: (any Error).self) { try loaded.scenario(named: "drain") }
     }
 }

@@ -150,17 +150,17 @@ struct DriftAdviceTests {
         #expect(plan.left.contains { if case .moreWorkers(let offer) = $0.cause { offer.count == 3 } else { false } })
     }
 
-    @Test("cluster.workers moves the pods of a running cluster")
+    @Test("Fewer workers move the pods of a running cluster")
     func fewerWorkers() throws {
         let scratch = try Ring(workers: 5).files()
         func state(_ overrides: [String]) throws -> ClusterState {
             ClusterState(try AlternativeReader.read(ModelInput([scratch.path], overrides: overrides)).model)
         }
-        #expect(try state(["cluster.workers=4"]).verdict(of: .loseWorker).isSurvival)
-        let two = try state(["cluster.workers=2"])
+        #expect(try state(["workers=4"]).verdict(of: .loseWorker).isSurvival)
+        let two = try state(["workers=2"])
         #expect(two.servers.allSatisfy { $0.worker.value.map(two.workers.contains) == true })
         #expect(two.workers.count == 2 && two.verdict(of: .loseWorker).harm != nil)
-        #expect(throws: (any Error).self) { try state(["cluster.workers=0"]) }
+        #expect(throws: (any Error).self) { try state(["workers=0"]) }
     }
 
     @Test("A lost node that is still in the cluster stops the failback job")

@@ -1,4 +1,4 @@
-import LoadSimulator
+import Clients
 import ModelFile
 import ScratchModels
 import Statistics
@@ -7,7 +7,7 @@ import Testing
 
 @testable import Capacity
 @testable import CapacityTests
-@testable import LiveCapacity
+@testable import LiveModel
 
 @Suite("Measurements beat assumptions, and open assumptions leave a limit undecided")
 struct AssumptionTests {

@@ -7,7 +7,7 @@ import Testing
 
 @testable import Capacity
 @testable import CapacityTests
-@testable import LoadSimulator
+@testable import Clients
 
 @Suite("Load by simulation")
 struct LoadTests {

@@ -150,19 +150,21 @@ struct PlanTests {
         #expect(copied > busy.heap * 0.5)
     }
 
-    @Test("Growing keys and load reach their limits at the calculated time")
-    func growth() throws {
+    /// The factor of `maxclients` multiplies the connections too, and the other factors don't. So each limit is checked
+    /// with the growth that matches its factor.
+    @Test("Growing keys, load and connections reach their limits at the calculated time", arguments: [false, true])
+    func growth(ofConnections: Bool) throws {
         let model = try ReferenceCapacity.model { demand in
             demand.keys.growth = .linear(perMonth: demand.keys.value)
             demand.writes.growth = .linear(perMonth: demand.writes.value)
             demand.reads.growth = .linear(perMonth: demand.reads.value)
+            if ofConnections { demand.connections.growth = .linear(perMonth: demand.connections.value) }
         }
         let plan = CapacityPlan(model, seed: 1, runCount: 2)
-        for limit in plan.limits where limit.limit.kind == .hard && limit.factor.isFinite {
-            guard limit.limit.name != .clients else {
-                #expect(limit.months == nil, "the connections don't grow")
-                continue
-            }
+        let clients = try #require(plan.limits.first { $0.limit.name == .clients })
+        #expect((clients.months != nil) == ofConnections)
+        let others = plan.limits.filter { $0.limit.kind == .hard && $0.factor.isFinite && $0.limit.name != .clients }
+        for limit in ofConnections ? [clients] : others {
             let months = try #require(limit.months)
             // After m months there is 1 + m times as much.
             #expect((months + 1 - limit.factor).magnitude < 0.01 * limit.factor, "\(limit.limit.name)")

@@ -1,7 +1,7 @@
 import Capacity
 import CapacityChecks
 import Foundation
-import LiveCapacity
+import LiveModel
 import RedisClient
 import RedisCluster
 import Statistics

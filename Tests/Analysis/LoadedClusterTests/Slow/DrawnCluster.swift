@@ -1,10 +1,10 @@
 import Capacity
 import CapacityAnswers
 import ClusterAnswers
+import Documents
 import Foundation
 import ModelFile
 import Requests
-import Results
 import ScratchModels
 import Testing
 

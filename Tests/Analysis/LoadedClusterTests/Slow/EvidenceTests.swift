@@ -1,5 +1,7 @@
+@testable import CapacityAnswers
 import Capacity
-import Results
+import ClusterAnswers
+import Documents
 import SystemModel
 import Testing
 
@@ -59,7 +61,7 @@ struct EvidenceTests {
     @Test func unknownGrowthPassesNoGateAndNamesTheRateThatFails() throws {
         var cluster = imported("peakMemory: 305MB")
         cluster.months = 12
-        func verdict(_ words: String...) throws -> OverviewResult.Condition.Outcome? {
+        func verdict(_ words: String...) throws -> GateCondition.Outcome? {
             try cluster.answer(adding: words).gate?.conditions.first?.verdict
         }
         let result: CapacityResult = try cluster.answer()

@@ -3,10 +3,10 @@ import Assessment
 import Availability
 import Capacity
 import Dataset
+import Documents
 import ModelFile
 import ModelSources
 import Requests
-import Results
 import ScratchModels
 import Settings
 import SystemModel

@@ -2,7 +2,6 @@ import Assessment
 import Dataset
 import Foundation
 import ModelFile
-import Planning
 import Quantities
 import ScratchModels
 import Survival
@@ -12,6 +11,7 @@ import Testing
 @testable import ClusterAnswers
 @testable import ClusterModel
 @testable import LoadedClusterTests
+@testable import Planning
 @testable import Requests
 
 /// Runs share their warm-up, and the bus sleeps while nothing happens. That changes each run's random numbers, so the
@@ -111,7 +111,9 @@ struct IdleGossipTests {
         let loaded = try files.read()
         let today = Assessment(ClusterState(loaded.model), Effort(runCount: 1, seed: 1, threads: 1))
         let planner = Planner(today, reader: try ClusterInput([files.path], overrides: []).patchReader(of: loaded))
-        return try withExtendedLifetime(files) { try #require(planner.assessment(with: fixes)).model }
+        let candidate: Candidate = withExtendedLifetime(files) { planner.pool[Recipe(kinds: fixes)] }
+        try #require(candidate.recipe.kinds == fixes && candidate.patched != nil)
+        return candidate.assessment.model
     }
 
     /// A server saves for about 20 s before it exits, and needs a full resync when it returns.
@@ -169,7 +171,7 @@ struct IdleGossipTests {
         var recoveries: [Double] { trials.map { $0.restoredAt.map { Double($0) / 1e9 } ?? .infinity } }
 
         /// Until maintenance is done, in seconds; 0 for other faults.
-        var durations: [Double] { trials.map { ($0.work?.duration ?? 0) / 1e9 } }
+        var durations: [Double] { trials.map { ($0.workDuration ?? 0) / 1e9 } }
 
         var lostWrites: [Double] { trials.map { $0.outcome[.writesLost] } }
 

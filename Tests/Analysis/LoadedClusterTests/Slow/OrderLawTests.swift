@@ -1,9 +1,11 @@
+@testable import CapacityAnswers
+@testable import ClusterAnswers
 import Capacity
 import Dataset
+import Documents
 import ModelFile
 import Randomness
 import Requests
-import Results
 import ScratchModels
 import SystemModel
 import Testing
@@ -60,7 +62,7 @@ struct OrderLawTests {
             words += try #require(step.cure.set)
             #expect(try exceeded(with: words, after: step.cure.months ?? 600).isEmpty, "\(words) \(cluster)")
         }
-        #expect(words.sorted() == result.cures?.first?.set?.sorted())
+        #expect(words.sorted() == result.cures.first?.set?.sorted())
 
         let headline: String = try #require(result.summary?.headline)
         let phrases: [String: String] = [
@@ -115,7 +117,7 @@ struct OrderLawTests {
     func laws(seed: UInt64) throws {
         var cluster: DrawnCluster = Self.draw(seed: seed)
         let result: CapacityResult = try cluster.answer()
-        let first: CapacityCure = try #require(result.cures?.first, "\(cluster)")
+        let first: CapacityCure = try #require(result.cures.first, "\(cluster)")
         let words: [String] = try #require(first.set)
         #expect(try holds(words, in: cluster, margin: 1), "\(words) \(cluster)")
 
@@ -134,14 +136,14 @@ struct OrderLawTests {
         #expect(months == result.limits.compactMap(\.months).min(), "\(cluster)")
 
         cluster.seed = 2
-        #expect(try cluster.answer().cures?.contains { $0.set == words } == true, "\(words) \(cluster)")
+        #expect(try cluster.answer().cures.contains { $0.set == words }, "\(words) \(cluster)")
     }
 
     @Test("A spread constraint buys no workers")
     func spread() throws {
         let cluster = DrawnCluster(
             workers: 3, zones: 3, spread: Self.zone, settings: ["demand.keys=1M", "demand.connections=12000"])
-        #expect(try cluster.answer().cures?.first?.set == ["maxclients=14000"])
+        #expect(try cluster.answer().cures.first?.set == ["maxclients=14000"])
     }
 
     @Test("A drain needs room for all pods of the worker at once")
@@ -160,14 +162,14 @@ struct OrderLawTests {
         let free: CapacityCure = try #require(result.order?.deferral)
         let months: Double? = try cluster.answer(adding: #require(free.set)).limits.compactMap(\.months).min()
         #expect(free.changes?.map(\.resource) == ["maxmemory"] && abs((months ?? 0) - (free.months ?? 99)) < 0.2)
-        #expect(result.cures?.first?.serverMemory.truncatingRemainder(dividingBy: 0x1p30) == 0)
+        #expect(result.cures.first?.serverMemory.truncatingRemainder(dividingBy: 0x1p30) == 0)
     }
 
     @Test("Workers without a price are not free")
     func prices() throws {
         let cluster = DrawnCluster(
             isApart: true, settings: ["demand.keys=50M", "demand.writes=5k", "demand.prices.memory=3"])
-        #expect(try cluster.answer().cures?.first?.workers == 6)
+        #expect(try cluster.answer().cures.first?.workers == 6)
     }
 
     @Test("No event stops recovering, and one that gets slower is named")

@@ -4,7 +4,7 @@ import Planning
 import Requests
 import Rollouts
 import Runbook
-import SafeChanges
+import PatchFolders
 import ScratchModels
 import Survival
 import Testing

@@ -1,6 +1,8 @@
+@testable import ClusterAnswers
+@testable import CapacityAnswers
 import Capacity
+import Documents
 import Randomness
-import Results
 import Testing
 
 @testable import LoadedClusterTests
@@ -38,7 +40,7 @@ struct OrderTests {
         let cluster = Self.draw(seed: seed)
         let result = try cluster.answer()
         let order = try #require(result.order)
-        let cures = result.cures ?? []
+        let cures = result.cures
         #expect(order.outcome != .nothingHelps, "\(order.summary) \(cluster)")
         #expect(!result.fails || order.outcome == .needed, "\(cluster)")
         #expect(cures.count <= 3 && Set(cures.map(\.set)).count == cures.count)
@@ -70,7 +72,7 @@ struct OrderTests {
         var cluster = DrawnCluster(isOnHosts: true, slotEnds: (12_000, 14_000))
         cluster.settings = ["demand.keys=10M", "maxmemory=1gb"]
         let result = try cluster.answer()
-        let first = try #require(result.cures?.first)
+        let first = try #require(result.cures.first)
         #expect(result.fits == false && first.id == .evenSlots && first.addedMemory == 0)
         #expect(first.set?.first == "slots=even" && result.order?.summary.hasPrefix("Now, rebalance the slots") == true)
     }
@@ -79,7 +81,7 @@ struct OrderTests {
     func hosts() throws {
         var cluster = DrawnCluster(isOnHosts: true, settings: ["demand.keys=200M", "appendonly=yes"])
         cluster.settings.append("demand.writes=1k")
-        let words = try #require(cluster.answer().cures?.first { $0.id == .largerWorkers }?.set)
+        let words = try #require(cluster.answer().cures.first { $0.id == .largerWorkers }?.set)
         #expect(words.contains { $0.hasPrefix("host-disk=") } && words.contains { $0.hasPrefix("worker-memory=") })
         #expect(try cluster.answer(adding: words).fits == true)
     }
@@ -101,14 +103,14 @@ struct OrderTests {
     func zones() throws {
         var cluster = DrawnCluster(zones: 3, isApart: true)
         cluster.settings = ["demand.keys=1M", "demand.reads=240k"]
-        let first = try #require(cluster.answer().cures?.first)
+        let first = try #require(cluster.answer().cures.first)
         #expect(first.shards > 4 && first.workers == 2 * first.shards && first.holdsWithoutZone == true)
     }
 
     @Test("Nothing helps against one hot key")
     func hotKey() throws {
         let result = try DrawnCluster(settings: ["demand.keys=1M", "demand.reads=300k", "demand.hotKey=60%"]).answer()
-        #expect(result.cures == nil && result.order?.outcome == .nothingHelps)
+        #expect(result.cures.isEmpty && result.order?.outcome == .nothingHelps)
         #expect(result.order?.summary.contains("hot key") == true)
     }
 
@@ -118,7 +120,7 @@ struct OrderTests {
         cluster.settings = ["demand.keys=2M", "demand.reads=1k", "demand.writes=10", "demand.prices.memory=4"]
         let result = try cluster.answer()
         let smaller = try #require(result.order?.smaller)
-        #expect(result.cures == nil && result.sizes?.contains(where: \.isShort) == false)
+        #expect(result.cures.isEmpty && result.sizes?.contains(where: \.isShort) == false)
         #expect(smaller.serverMemory < 0x1p30 && result.order?.monthlyCostToday == 6 * 16 * 4)
         #expect(
             try #require(smaller.addedMonthlyCost) < -300 && cluster.answer(adding: #require(smaller.set)).fits == true)
@@ -139,15 +141,16 @@ struct OrderTests {
     func growingKeepsPods() throws {
         var cluster = DrawnCluster(workerMemory: "32Gi", memory: "4Gi")
         cluster.settings = ["demand.keys=1M", "demand.reads=240k", "demand.prices.memory=4"]
-        #expect(try #require(cluster.answer().cures?.first).serverMemory < 0x1p32)
+        #expect(try #require(cluster.answer().cures.first).serverMemory < 0x1p32)
         cluster.settings.append("demand.growth=5%/month")
-        #expect(try #require(cluster.answer().cures).allSatisfy { $0.serverMemory >= 0x1p32 })
+        let cures: [CapacityCure] = try cluster.answer().cures
+        #expect(!cures.isEmpty && cures.allSatisfy { $0.serverMemory >= 0x1p32 })
     }
 
     @Test("A setting that is enough is the only option")
     func maxClients() throws {
         let result = try DrawnCluster(settings: ["demand.keys=1M", "demand.connections=12000"]).answer()
-        #expect(result.cures?.map(\.id) == [.settings] && result.cures?.first?.set == ["maxclients=14000"])
+        #expect(result.cures.map(\.id) == [.settings] && result.cures.first?.set == ["maxclients=14000"])
     }
 }
 

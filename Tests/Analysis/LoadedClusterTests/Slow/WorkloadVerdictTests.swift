@@ -2,7 +2,7 @@ import Assessment
 import Availability
 import Capacity
 import ClusterModel
-import LoadSimulator
+import Clients
 import ModelFile
 import Planning
 import Randomness

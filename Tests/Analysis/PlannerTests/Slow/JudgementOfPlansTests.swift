@@ -6,9 +6,9 @@ import TestSupport
 import Testing
 
 @testable import ClusterAnswers
+@testable import Documents
 @testable import PlannerTests
 @testable import Requests
-@testable import Results
 
 @Suite("A plan weighs costs and benefits")
 struct JudgementOfPlansTests {
@@ -40,7 +40,7 @@ struct JudgementOfPlansTests {
     @Test func manifestsWithoutRolesGetAStepThatChoosesThem() throws {
         let cluster = try overview(of: "session-cache/kubernetes", ["demand.keys=30k"]) { $0.events = [.loseWorker] }
         #expect(cluster.fixes.contains { $0.key == "roles" } && cluster.plan?.meetsGoal == true)
-        #expect(cluster.plan?.cautions?.isEmpty == false)
+        #expect(cluster.plan?.cautions.isEmpty == false)
         #expect(cluster.verdicts?.first { $0.id == "lose-zone" }?.remark == nil)
     }
 }

@@ -4,10 +4,10 @@ import SystemModel
 import Testing
 
 @testable import ClusterAnswers
+@testable import Documents
 @testable import PlannerTests
 @testable import Planning
 @testable import Requests
-@testable import Results
 @testable import WhatIfAnswers
 
 /// Plans for drawn clusters, and judges each written patch as a user would: with the overview and `diff`.
@@ -102,7 +102,7 @@ private struct PlanStudy {
 extension ClusterOverview {
     /// The severity of each kind of event that is not green: 3 for DOWN, 2 for WARN, and 1 for mere drift.
     fileprivate var misses: [String: Int] {
-        let severities: [Status: Int] = [.down: 3, .warn: 2]
+        let severities: [EventStatus: Int] = [.down: 3, .warn: 2]
         return Dictionary(
             events.compactMap { event in severities[event.status].map { (event.id, event.onlyDrifts == true ? 1 : $0) }
             }

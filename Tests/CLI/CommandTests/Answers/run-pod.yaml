@@ -836,7 +836,7 @@ placement:
 related:
   -
     question: "What if only the server process crashes and its container restarts?"
-    command: "rehearse restart models/two-nodes-six-pods"
+    command: "rehearse what-if models/two-nodes-six-pods kill-master for=2s,6s"
 remains: null
 work: null
 end:
@@ -1631,7 +1631,7 @@ assumptions:
     value: "40s"
     source: "the default of v1.17"
     kind: "stated"
-notModelled: ["The single slots of a resharding, which change owner in batches.", "Servers that Valkey 8.1 and later re-add automatically after CLUSTER RESET or FORGET.", "Pod preemption, per-worker volume limits, kubelet evictions and cluster autoscaling.", "Pauses of routine forks, except in latency and false failovers.", "Bursts of writes. Unless the workload lists its shards, each is as large and as busy as the busiest.", "CPU use by other pods on the worker, unless environment.process.busyNeighbours is set.", "The bandwidth that clients use. Partial packet loss does not slow down a full resync, NFS or the kubelet.", "NFS: freezes are underestimated if round trips take 1 s or more.", "Releases after Valkey 9.2 and Redis 8.12."]
+notModelled: ["The single slots of a resharding, which change owner in batches.", "Servers that Valkey 8.1 and later re-add automatically after CLUSTER RESET or FORGET.", "Pod preemption, per-worker volume limits, kubelet evictions and cluster autoscaling.", "Pauses of routine forks, except in latency and false failovers.", "Bursts of writes, except through the memory peaks that servers report.", "Differences between shards, unless the workload lists them: each is as large and as busy as the busiest.", "CPU use by other pods on the worker, unless environment.process.busyNeighbours is set.", "The bandwidth that clients use. Partial packet loss does not slow down a full resync, NFS or the kubelet.", "NFS: freezes are underestimated if round trips take 1 s or more.", "Releases after Valkey 9.2 and Redis 8.12."]
 validation:
   status: "not validated against your cluster"
   evidence: ["The protocol was validated against 192 trials on real Redis 7.0.15 clusters on loopback (SIGKILL, SIGSTOP or SIGTERM of one master; node timeout 5 s): no milestone's times differ significantly from the simulated ones (Kolmogorov-Smirnov test, 1 % level).", "The validation report (reports/live.html) compares every state transition with at least 72 trials of each of 7 faults on Redis 7.0.15 and on Valkey 9.1, and lists the disagreements.", "The Kubernetes v1.17 scheduler passes the upstream test cases. Kubelets and controllers were validated on Kubernetes 1.20: with 157 deleted and 27 killed masters, no stage's times differ significantly from the simulated ones (1 % level). On Kubernetes 1.34, the median downtime of these faults was within 0.3 s of the forecast.", "The effects of NFS storage are based on measurements of Redis 7.0.15 on a real NFS server.", "Before you rely on a number, record your own cluster (rehearse record) and validate the simulation against it (rehearse replay)."]

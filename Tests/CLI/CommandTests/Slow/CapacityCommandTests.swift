@@ -1,9 +1,9 @@
+@testable import CapacityAnswers
 import Foundation
-import Reports
 import Testing
 
 @testable import CommandTests
-@testable import Results
+@testable import Documents
 
 @Suite("rehearse capacity")
 struct CapacityCommandTests {

@@ -1,8 +1,9 @@
 import Foundation
 import Testing
 
+@testable import Commands
 @testable import CommandTests
-@testable import Reports
+@testable import Documents
 
 @Suite("Pages of results with absurd numbers")
 struct DamagedAnswerTests {
@@ -32,17 +33,16 @@ struct DamagedAnswerTests {
     @Test(
         "No number crashes a page",
         arguments: [
-            "run-restart", "run-guesses", "run-observed", "sweep", "compare-models", "rare", "timeline", "tradeoff",
-            "restart",
-            "maintenance", "losses", "clients", "capacity", "replay", "place-pod", "place", "advise",
+            "run-restart", "run-guesses", "run-observed", "sweep", "timeline", "clients", "capacity", "replay",
+            "place-pod", "place",
         ])
     func numbers(name: String) throws {
         let json = try SavedResult(pinned: name).json
         for round in 0..<3 {
             let result = try SavedResult(damaged(json, round: round))
-            let reports = ReportBuilder.reports(of: [result.file])
+            let reports = ReportSet(of: [result.file])
             #expect(try HTMLPage(reports, gnuplot: nil).text().contains("</html>"))
-            for case .figure(let figure) in reports.flatMap(\.sections).flatMap(\.blocks) {
+            for case .figure(let figure) in reports.reports.flatMap(\.sections).flatMap(\.blocks) {
                 #expect(!ChartScript(chart: figure.chart).text.isEmpty)
             }
         }

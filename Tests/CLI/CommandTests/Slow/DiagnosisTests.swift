@@ -1,6 +1,5 @@
+import Documents
 import Foundation
-import Reports
-import Results
 import ScratchModels
 import Testing
 
@@ -34,7 +33,7 @@ struct DiagnosisTests {
         ("cpu=250m kill-master", ["the CPU limit stops a server", "Raise or remove the CPU limit"]),
         ("appendfsync=always kill-master", ["each write blocks its server until NFS confirms it"]),
         ("network-latency=20ms kill-master", ["a round trip of 40 ms"]),
-        ("timeout=2s", ["outlast the node timeout of 2 s", "rehearse tradeoff"]),
+        ("timeout=2s", ["outlast the node timeout of 2 s", "timeout=2s,5s,15s"]),
         ("replication-lag=30s then freeze-master", ["writes that don't reach the replica"]),
     ])
     func answersNameTheCause(question: String, parts: [String]) throws {

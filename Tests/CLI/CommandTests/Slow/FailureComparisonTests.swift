@@ -1,6 +1,7 @@
+@testable import WhatIfAnswers
+import ClusterAnswers
+import Documents
 import Randomness
-import Reports
-import Results
 import ScratchModels
 import Testing
 
@@ -12,8 +13,8 @@ struct FailureComparisonTests {
     private func upgrade(_ words: String, seed: Int) throws -> (row: DiffResult.Figure, status: Int32) {
         let options: String = "--set workers=3 --seed \(seed) --fail-on worse -o json"
         let answer: Tool.Result = try Tool.run(["what-if", Tool.twoNodes] + "\(words) \(options)".spacedWords)
-        let result: DiffResult = try #require(try SavedResult(answer.output).file.result as? DiffResult)
-        return (try #require(result.clusters[0].figures?.first { $0.id == "upgrade-workers" }), answer.status)
+        let result: DiffResult = try #require(try SavedResult(answer.output).result as? DiffResult)
+        return (try #require(result.clusters[0].figures.first { $0.id == "upgrade-workers" }), answer.status)
     }
 
     /// About a third of the runs fail, so most samples of eight have at most three failures.

@@ -1,6 +1,7 @@
 import Foundation
 import Testing
 
+@testable import ClusterAnswers
 @testable import CommandTests
 
 @Suite("No command falsely reports survival")
@@ -65,8 +66,8 @@ struct FalseSurvivalTests {
             "master - 0 1 1 connected 0-", with: "master,fail - 0 1 1 disconnected 0-")
         let nodes = try scratch.write("nodes.txt", listing)
         let outage = "ll writes are refused now: master 10.0.0.1:6379 is down, and no replica takes over"
-        let advice = try Tool.run(["advise", nodes, "-o", "json"] + Self.few(4)).object()["answer"] as? String
-        #expect(advice == "A\(outage). First: get 10.0.0.1:6379 running again.")
+        let cluster: ClusterOverview = try Tool.overview(nodes, "--runs", "4")
+        #expect(cluster.headline == "a\(outage)" && cluster.fixes.first?.title == "Get 10.0.0.1:6379 running again")
         let overview = try Tool.run([nodes, "--fail-on", "lose-host"] + Self.few(4))
         #expect(overview.output.contains("a\(outage)") && overview.status == 2, "\(overview.output)")
     }
@@ -88,13 +89,11 @@ struct FalseSurvivalTests {
     func eitherReplica() throws {
         let scratch = try Scratch()
         let nodes = try scratch.write("nodes.txt", Self.failingOver)
-        let advice = try Tool.run(["advise", nodes, "-o", "json"] + Self.few(4)).object()
-        let fatal = try #require(advice["machines"] as? [[String: Any]]).filter { $0["recovers"] as? Bool == false }
-        #expect(fatal.map { $0["name"] as? String } == ["10.0.0.2", "10.0.0.3"])
-        #expect(fatal.map { $0[number: "probabilities.recovers"] } == [0.5, 0.5])
-        let first = try #require((advice["proposals"] as? [[String: Any]])?.first)
-        #expect(first["title"] as? String == "Get 10.0.0.1:7001 running again")
-        #expect((first["dangerous"] as? [String])?.count == 1 && first["verdict"] as? String == "helps")
+        let cluster: ClusterOverview = try Tool.overview(nodes, "--runs", "4")
+        #expect(cluster.workers?.map(\.name) == (1...4).map { "10.0.0.\($0)" })
+        #expect(cluster.workers?.map(\.survival) == [1, 0.5, 0.5, 1])
+        let first = try #require(cluster.fixes.first)
+        #expect(first.title == "Get 10.0.0.1:7001 running again" && first.benefit == "It ends the current outage.")
     }
 
     @Test("An unresponsive master is reported first by every command, and fails a gate")
@@ -116,13 +115,10 @@ struct FalseSurvivalTests {
         #expect(Int(result.status) == status && !result.output.contains("does not apply"), "\(result.output)")
     }
 
-    @Test("run and maintenance agree on a rolling restart's duration, and its milestones are a master's")
+    @Test("A rolling restart has a duration, and its milestones are a master's")
     func rollingRestart() throws {
         let run = try Tool.run(["run", Tool.twoNodes, "rolling-restart", "-o", "json"] + Self.few(4)).object()
-        let works = try Tool.run(["maintenance", Tool.twoNodes, "-o", "json"] + Self.few(4)).object()["works"]
-        let restart = try #require((works as? [[String: Any]])?.first)
-        let length = try #require(run[number: "work.takes.p50"])
-        #expect(length == restart[number: "takes.p50"])
+        #expect((60e3..<120e3).contains(try #require(run[number: "work.takes.p50"])))
         let failed = try #require(run[number: "milestones.failed.p50"])
         let scheduled = try #require(run[number: "milestones.electionScheduled.p50"])
         #expect((0..<1000).contains(scheduled - failed))

@@ -1,9 +1,9 @@
+@testable import CapacityAnswers
 import ScratchModels
 import Testing
 
 @testable import CommandTests
-@testable import Reports
-@testable import Results
+@testable import Documents
 
 /// Deployments with a fault that the first answer must not miss.
 extension FirstAnswerTests {
@@ -29,7 +29,7 @@ extension FirstAnswerTests {
             .replacing("dir /data", with: (["dir /data"] + directives).joined(separator: "\n    "))
         let json: String = try run("capacity app --runs 2 --set data=40Gi --set traffic=1k -o json", servers: servers)
             .output
-        let result = try #require(SavedResult(json).file.result as? CapacityResult)
+        let result = try #require(SavedResult(json).result as? CapacityResult)
         let doubling = try #require(result.servers[0].memory.states.first { $0.state == "table doubling" })
         let table: Double = try #require(doubling.parts.first { $0.name == "the next hash table" }).bytes
         #expect(table > 0 && table <= 0x1p29, "the next table would take 2 GiB")

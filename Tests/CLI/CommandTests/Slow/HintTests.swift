@@ -17,7 +17,7 @@ struct HintTests {
         ("timelin M drain", "timeline M drain"),
         ("sweep M drain --vary engine=redis:7.0", "sweep M --scenario drain --vary engine=redis:7.0"),
         ("M drain", "run M drain"),
-        ("advise M drain", "run M drain"),
+        ("overview M drain", "run M drain"),
         ("M timeline drain --run 3", "timeline M drain --run 3"),
         ("check M cluster-node-timeout=2000", "check M --set cluster-node-timeout=2000"),
     ]

@@ -4,7 +4,7 @@ import Testing
 
 @testable import CommandTests
 @testable import Dataset
-@testable import LiveCapacity
+@testable import LiveModel
 
 /// The mock has no series. So the message for an empty result shows that it has accepted the requests.
 @Suite("--history over HTTP")

@@ -38,18 +38,6 @@ struct InterruptionTests {
         }
     }
 
-    @Test("A search for a rare event says that nothing is known yet")
-    func rare() throws {
-        let result = try Tool.interrupt(
-            after: 2,
-            [
-                "rare", Tool.sixProcesses, "--scenario", "kill-master", "--event", "milestones.healed > 60s", "--round",
-                "100000",
-            ])
-        #expect(result.status == 130 && result.output.isEmpty, "\(result.errors)")
-        #expect(result.errors.contains("its probability is still unknown"))
-    }
-
     @Test("A replay prints the recordings that it has finished")
     func replay() throws {
         let scratch = try Scratch()

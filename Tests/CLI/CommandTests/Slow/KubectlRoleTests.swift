@@ -210,9 +210,9 @@ struct KubectlRoleTests {
 
     @Test("The roles come from CLUSTER NODES")
     func asked() throws {
-        let result = try ask("advise -n prod --replications 2 --quiet", answer: Self.nodes)
+        let result = try ask("overview -n prod --runs 2 --no-advice --quiet", answer: Self.nodes)
         #expect(result.status == 0, "\(result.errors)")
-        #expect(result.output.contains("redis-0, redis-3  1 left, 2 needed: no"), "\(result.output.prefix(600))")
+        #expect(result.output.contains("w1 runs 2 of 3 masters"), "\(result.output.prefix(600))")
         #expect(!result.output.contains("Roles are assumed"))
     }
 

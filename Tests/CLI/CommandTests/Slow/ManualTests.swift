@@ -74,26 +74,9 @@ struct ManualTests {
         }
     }
 
-    @Test("The name of a former page leads to the page with its topic, also when installed")
-    func aliases() throws {
-        let topics: [String: String] = [
-            "apply.1": "undo", "cache.7": "evict", "clouds.7": "Karpenter", "design.7": "goal", "gitops.7": "Argo",
-            "glossary.7": "GLOSSARY", "helm.7": "chart", "history.7": "Prometheus", "incidents.7": "logs",
-            "live-cluster.7": "dump", "load.7": "traffic", "node-timeout.7": "tradeoff", "operators.7": "OPERATORS",
-            "passwords.7": "PASSWORDS", "recordings.5": "RECORDING", "results.5": "JSON", "validate.7": "replay",
-            "workers.7": "workers=",
-        ]
-        let scratch: Scratch = try Scratch()
-        let manual: Manual = try Manual()
-        try manual.write(into: scratch.url.path)
-        for (file, topic) in topics {
-            let page: Manual.Page = try #require(try manual.page(on: String(file.dropLast(2))))
-            #expect(page.text.contains(topic), "\(file)")
-            let path: URL = scratch.url.appending(path: "man\(file.suffix(1))/rehearse-\(file)")
-            let installed: String = try String(contentsOf: path, encoding: .utf8)
-            #expect(
-                [page.text, ".so man\(page.section)/\(page.name).\(page.section)\n"].contains(installed), "\(file)")
-        }
+    @Test("The page of apply includes the guide to fixes")
+    func apply() throws {
+        #expect(try Manual().page(on: "apply")?.text.contains("undo") == true)
     }
 
     @Test(

@@ -1,6 +1,7 @@
+@testable import ClusterAnswers
+import Documents
 import Foundation
 import JSON
-import Results
 import Testing
 
 @testable import CommandTests
@@ -26,10 +27,10 @@ struct NFSLossTests {
         let single = try ClusterOverview.of(Tool.twoNodes, "--no-advice")
         #expect(try single.event("lose-nfs").status == .down && single.event("lose-nfs").ends == .withTheFault)
         #expect(single.topology?.nfs?.name == "master")
-        #expect(single.assumed?.contains { $0.id == "nfsServer" } == true)
+        #expect(single.assumed.contains { $0.id == "nfsServer" })
         let redundant = try ClusterOverview.of(Tool.twoNodes, "--no-advice", "--set", Self.redundant)
         #expect(!redundant.events.contains { $0.id == "lose-nfs" })
-        #expect(redundant.assumed?.contains { $0.id == "nfsServer" } == false)
+        #expect(redundant.assumed.contains { $0.id == "nfsServer" } == false)
         // 0.76 failures of 113 minutes each are 86 minutes.
         let minutes: Double = try #require(single.year).downtimeMinutes - #require(redundant.year).downtimeMinutes
         #expect((60...115).contains(minutes))

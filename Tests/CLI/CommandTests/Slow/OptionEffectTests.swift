@@ -12,12 +12,11 @@ struct OptionEffectTests {
     static let lines = [
         "overview H --runs 2", "overview H --runs 2 --no-advice --fail-on kill-master", "check M", "check M --starter",
         "availability H --runs 2 --years 10", "availability H --runs 2 --years 10 --no-advice", "diff P H --runs 2",
-        "capacity M --runs 2", "tradeoff P --runs 2 --timeouts 5s", "clients P --runs 2", "losses P --runs 2",
+        "capacity M --runs 2", "clients P --runs 2",
         "scenarios M", "run P --runs 2", "run P --runs 2 -o csv", "timeline P", "timeline P -o json", "place M",
         "sweep P --runs 2 --vary cluster-node-timeout=2000,3000",
         "sweep P --vary cluster-node-timeout=2000,3000 --slurm 2",
-        "compare-models P H --runs 2 --scenario kill-master", "rare P --event promoted --slurm 2", "advise H --runs 2",
-        "maintenance M --runs 2", "restart P --runs 2 --times 7s", "report Tests/CLI/CommandTests/Answers/check.json",
+        "report Tests/CLI/CommandTests/Answers/check.json",
         "man", "completion bash", "what-if P timeout=2s kill-master --runs 2",
     ]
 
@@ -56,8 +55,8 @@ struct OptionEffectTests {
         "--resume": "OUT/runs.jsonl", "--into": "OUT/man", "--set": "scenario.nothing=1", "--client": "ioredis",
         "--slo": "99.9%", "--goal": "kill-master:1s", "--with": "min-replicas", "--skip": "hook,new-workers",
         "--accept": "lose-worker", "--years": "20", "--watch": "2s", "--sample": "1", "--in": "12months",
-        "--from": "127.0.0.1:no-port", "--load": "7", "--timeouts": "2s", "--times": "1s", "--run": "1",
-        "--trials": "5", "--min-runs": "100", "--max-runs": "100", "--within": "50", "--round": "100", "--shards": "4",
+        "--from": "127.0.0.1:no-port", "--run": "1",
+        "--trials": "5", "--min-runs": "100", "--max-runs": "100", "--within": "50", "--shards": "4",
         "--slurm": "3", "--kubernetes": "3",
     ]
 

@@ -1,5 +1,6 @@
+@testable import ClusterAnswers
+import Documents
 import Foundation
-import Results
 import Testing
 
 @testable import CommandTests
@@ -12,7 +13,8 @@ struct OverviewAdviceTests {
         for text in [action.title, action.risk, event.consequence] { #expect(text?.contains("node") == false) }
         #expect(action.bySubject?.map(\.subject) == ["node1", "node2"])
         func deletedPods(_ worker: String) throws -> [String] {
-            let script: [String] = ["kubectl() { [ $1 != delete ] || echo \"$@\"; }", "AFFECTED=\(worker)"] + action.commands
+            let script: [String] =
+                ["kubectl() { [ $1 != delete ] || echo \"$@\"; }", "AFFECTED=\(worker)"] + action.commands
             let output: String = try Tool.shell(script.joined(separator: "\n")).output
             return output.matches(of: /redis-app-\d/).map { String($0.output) }
         }
@@ -45,15 +47,18 @@ struct OverviewAdviceTests {
     }
 
     @Test func anEmptyWorkerComesFirst() throws {
-        let cluster = try ClusterOverview.of(Tool.twoNodes, "--no-advice", "--set", "cluster.workers=3")
+        let scratch = try Scratch()
+        let node: String = try scratch.write(
+            "node3.yaml",
+            """
+            apiVersion: v1
+            kind: Node
+            metadata: {name: node3, labels: {kubernetes.io/hostname: node3}}
+            status: {allocatable: {cpu: "2", memory: 4Gi, pods: "110"}}
+            """)
+        let cluster = try ClusterOverview.of(Tool.twoNodes, node, "--no-advice")
         #expect(cluster.emptyWorkers == 1)
         #expect(cluster.headline.contains(/^worker \S+ is empty; if any worker with pods dies/))
-    }
-
-    @Test(arguments: [("cluster.workers=3", true), ("cluster.workers=2", false), ("workers=3", false)])
-    func emptyWorkersPointToTheWordThatFillsThem(option: String, isNamed: Bool) throws {
-        let result: Tool.Result = try Tool.run("what-if", Tool.twoNodes, "kill-master", "--runs", "2", "--set", option)
-        #expect(result.errors.contains("write --set workers=3 to spread the pods") == isNamed, "\(result)")
     }
 
     @Test(arguments: [
@@ -70,6 +75,6 @@ struct OverviewAdviceTests {
         let cluster = try ClusterOverview.of(
             Tool.twoNodes, "--no-advice", "--fail-on", "freeze-master", "--set", "demand.keys=40M", "--set",
             "maxmemory=4gb")
-        #expect(cluster.headline.hasPrefix("the workload does not fit") && cluster.missing?.isEmpty == true)
+        #expect(cluster.headline.hasPrefix("the workload does not fit") && cluster.missing.isEmpty)
     }
 }

@@ -135,13 +135,14 @@ struct PatchFolderTests {
         #expect(result.output.contains(#""text" : "add worker"#), "\(result)")
     }
 
-    @Test("maintenance offers no hook that an operator would undo")
+    @Test("A hook that an operator would undo comes with a warning")
     func hookOfAnOperator() throws {
         let owner = "ownerReferences: [{apiVersion: example.com/v1, kind: Cache, name: carts, controller: true}]"
         let dump = ClusterDump(workers: 1).text.replacing("{name: redis}", with: "{name: redis, \(owner)}")
-        let result = try run("rehearse maintenance dump.yaml --replications 1 -o json", files: ["dump.yaml": dump])
-        let hook = try #require(try result.object()["hook"] as? [String])
-        #expect(hook == ["# the operator of Cache carts writes the pod template, and would undo an added hook"])
+        let result = try run("rehearse dump.yaml --goal delete-master --runs 2 -o json", files: ["dump.yaml": dump])
+        let warning: String =
+            "# by hand: make this change in Cache carts, if it has a field for it; its operator would undo"
+        #expect(result.output.contains(warning), "\(result)")
     }
 
     // MARK: Reading a cluster with its patch

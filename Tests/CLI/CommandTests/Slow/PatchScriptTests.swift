@@ -39,7 +39,7 @@ struct PatchScriptTests {
         let result = try Tool.shell(
             """
             gate() { "$REHEARSE" "$@" --fail-on lose-worker --no-advice --replications 4 >/dev/null 2>&1; echo $?; }
-            "$REHEARSE" advise dump.yaml nodes.txt --replications 4 --patch fix >/dev/null 2>&1
+            "$REHEARSE" dump.yaml nodes.txt --runs 4 --patch fix >/dev/null 2>&1
             gate dump.yaml nodes.txt; gate dump.yaml nodes.txt fix; gate fix; grep -rl "kind: Pod$" fix
             """, in: scratch.url)
         #expect(result.output == "2\n0\n1\n", "\(result)")

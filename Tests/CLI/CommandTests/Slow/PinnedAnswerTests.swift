@@ -31,11 +31,6 @@ struct PinnedAnswerTests {
         ("check", "check models/two-nodes-six-pods"),
         ("place", "place models/two-nodes-six-pods"),
         ("scenarios", "scenarios models/two-nodes-six-pods"),
-        ("advise", "advise models/two-nodes-six-pods --replications 6"),
-        ("tradeoff", "tradeoff models/six-processes --replications 6"),
-        ("restart", "restart models/six-processes --replications 10"),
-        ("maintenance", "maintenance models/two-nodes-six-pods --replications 6"),
-        ("losses", "losses models/six-processes --replications 6"),
         ("clients", "clients models/six-processes --replications 4"),
         (
             "capacity",
@@ -44,15 +39,6 @@ struct PinnedAnswerTests {
         (
             "sweep",
             "sweep models/six-processes --scenario kill-master --vary cluster-node-timeout=2000,5000 --replications 20"
-        ),
-        (
-            "compare-models",
-            "compare-models models/six-processes models/six-on-nfs --scenario kill-master --replications 12"
-        ),
-        (
-            "rare",
-            "rare models/six-processes --scenario kill-master --event outage.anySlot_>_9s --round 100 "
-                + "--max-replications 600"
         ),
         ("timeline", "timeline models/six-processes --scenario kill-master"),
     ]

@@ -7,7 +7,7 @@ import Testing
 
 @testable import CommandTests
 @testable import Dataset
-@testable import LiveCapacity
+@testable import LiveModel
 
 /// A real Prometheus on loopback, with a backfill of several generated clusters.
 @Suite(

@@ -59,7 +59,7 @@ struct ReadmeTests {
     @Test("Every command works as printed", arguments: commands)
     func works(command: String) throws {
         // The last option wins. A few runs are enough to show that a command works, but may leave a gate undecided.
-        let hasNoRuns: Bool = command.starts(with: /(check|scenarios|timeline|rare)\s/)
+        let hasNoRuns: Bool = command.starts(with: /(check|scenarios|timeline)\s/)
         let fewer: String = hasNoRuns ? "" : " --runs 2"
         let statuses: [Int32] = command.contains(/--expect|--fail-on|--policy/) ? [0, 2, 3] : [0]
         // Run in a temporary directory, so that no output stays behind.

@@ -33,7 +33,7 @@ struct ReportCommandTests {
         "--report writes the same page as the command's saved result gives",
         arguments: [
             "check models/six-processes", "scenarios models/six-processes", "place models/two-nodes-six-pods",
-            "timeline models/six-processes --scenario kill-master", "losses models/two-hosts --replications 1",
+            "timeline models/six-processes --scenario kill-master", "clients models/two-hosts --runs 1",
         ])
     func every(command: String) throws {
         let scratch = try Scratch()
@@ -48,10 +48,7 @@ struct ReportCommandTests {
     /// there are left out.
     @Test(
         "A result read from a file gives the same page as the command that produced it",
-        arguments: [
-            "maintenance", "restart", "losses", "advise", "place", "sweep", "run-pod",
-            "run-restart", "rare", "scenarios", "check",
-        ])
+        arguments: ["place", "sweep", "run-pod", "run-restart", "scenarios", "check"])
     func samePage(command: String) throws {
         let answers = "Tests/CLI/CommandTests/Answers"
         let page = try SavedResult(pinned: command).report.split(separator: "\n")

@@ -1,10 +1,10 @@
 import Foundation
-import Reports
 import Testing
 import Wording
 
+@testable import ClusterAnswers
 @testable import CommandTests
-@testable import Results
+@testable import Documents
 
 /// Runs the real commands, and checks that the content of their JSON appears in the reports made from it.
 @Suite("Every command's result makes a report")
@@ -60,7 +60,7 @@ struct ResultReportTests {
         let again = try Tool.shell("\"$REHEARSE\" \(command.dropFirst("rehearse ".count)) -o json").object()
         let digest = (again["inputs"] as? [String: Any])?["digest"] as? String
         #expect(digest == (reported.json["inputs"] as? [String: Any])?["digest"] as? String)
-        let members = ["answer", "points", "curves", "alternatives", "works", "rows", "clients", "probability"]
+        let members = ["answer", "alternatives", "clients"]
         for name in members where reported.json[name] != nil {
             let one = try #require(reported.json[name] as? NSObject)
             #expect(one == (again[name] as? NSObject), "\(command): \(name)")
@@ -69,50 +69,14 @@ struct ResultReportTests {
 
     private func duration(_ value: Any?) throws -> String { Phrase.duration(try #require(value as? Double) * 1e6) }
 
-    @Test("restart: every point, and the time at which a promotion becomes more than 50 % likely")
-    func restart() throws {
-        let reported = try report(
-            ["restart", Tool.sixProcesses, "--times", "1s,4s,8s,16s", "--replications", "6"])
-        var crossings = 0
-        for curve in try reported.list("curves") {
-            if let crossing = curve["crossing"] as? [String: Any] {
-                crossings += 1
-                #expect(reported.page.contains("50 % at \(try duration(crossing["value"]))."))
-            }
-            for point in try #require(curve["points"] as? [[String: Any]]) {
-                let promoted = try #require((point["promoted"] as? [String: Any])?["value"] as? Double)
-                #expect(reported.page.contains("| \(try duration(point["away"])) | \(Phrase.percent(promoted)) ("))
-            }
-        }
-        #expect(crossings > 0)
-        try checkRepetition(reported)
-    }
-
-    @Test("tradeoff: downtime and false failovers for each node timeout")
-    func tradeoff() throws {
-        let reported = try report(
-            ["tradeoff", Tool.sixProcesses, "--timeouts", "2s,5s,15s", "--replications", "3"])
-        for point in try reported.list("points") {
-            let outage = try #require(point["outage"] as? [String: Any])
-            let failovers = try #require((point["falseFailoversPerMonth"] as? [String: Any])?["value"] as? Double)
-            #expect(reported.page.contains("| \(try duration(outage["p50"])) |"))
-            #expect(reported.page.contains("| \(Phrase.small(failovers)) ("))
-        }
-        try checkRepetition(reported)
-    }
-
-    @Test("advise: commands can be copied, and measures without an effect have no label")
-    func advise() throws {
-        let reported = try report(of: SavedResult(pinned: "advise"))
-        let measures = try reported.list("proposals").flatMap { try #require($0["measures"] as? [[String: Any]]) }
-        #expect(measures.contains { $0["effect"] as? String == "none" })
-        #expect(!reported.page.contains("| none |") && !reported.page.contains("| no difference shown |"))
-        let advised = try reported.list("proposals").filter { ($0["verdict"] as? String)?.hasPrefix("helps") == true }
-        let shown = advised.map { $0["afterEarlierSteps"] as? [String: Any] ?? $0 }
-        let applied = shown.compactMap { $0["apply"] as? [String] }.filter { !$0.isEmpty }
-        #expect(!applied.isEmpty)
-        for lines in applied {
-            #expect(reported.page.contains(MarkdownText.block(lines).joined(separator: "\n")), "\(lines)")
+    @Test("overview: the commands of each step can be copied")
+    func overview() throws {
+        let saved = try SavedResult(pinned: "overview")
+        let steps: [[String]] = try #require(saved.result as? OverviewResult).clusters[0].fixes.map(\.apply)
+        let page: String = saved.report
+        #expect(steps.contains { !$0.isEmpty })
+        for lines in steps where !lines.isEmpty {
+            #expect(page.contains(MarkdownText.block(lines).joined(separator: "\n")), "\(lines)")
         }
     }
 
@@ -165,18 +129,6 @@ struct ResultReportTests {
         #expect(reported.page.contains("| milestones.healed p50 &lt; 1min | "))
     }
 
-    @Test("losses: each fault under each protection")
-    func losses() throws {
-        let reported = try report(["losses", "models/two-hosts", "--load", "50", "--replications", "2"])
-        for row in try reported.list("rows") {
-            let fault = try #require(row["fault"] as? String)
-            for protection in ["nothing", "min-replicas-to-write 1", "WAIT 1 after each write"] {
-                #expect(reported.page.contains("| \(fault) | \(protection) |"))
-            }
-        }
-        try checkRepetition(reported)
-    }
-
     @Test("clients: each client's recovery time and behaviour")
     func clients() throws {
         let reported = try report(["clients", Tool.sixProcesses, "--client", "jedis", "--replications", "2"])
@@ -188,28 +140,11 @@ struct ResultReportTests {
         try checkRepetition(reported)
     }
 
-    @Test("maintenance: every method, and each pod's turn")
-    func maintenance() throws {
-        let reported = try report(["maintenance", Tool.twoNodes, "--replications", "2"])
-        for work in try reported.list("works") {
-            for slots in ["anySlot", "worstSlot"] {
-                let median = (work[slots] as? [String: Any])?["p50"]
-                // The upgrade of two workers does not recover.
-                if !(median is NSNull) { #expect(reported.page.contains("| \(try duration(median)) |")) }
-            }
-        }
-        #expect(reported.page.contains("| operation | redis-app-0 | redis-app-1 |"))
-        #expect(try reported.list("works").allSatisfy { reported.page.contains("| \($0["work"] as? String ?? "?") |") })
-        try checkRepetition(reported)
-    }
-
-    @Test("maintenance: work that never finishes shows no cost, and is not ranked best")
-    func maintenanceInVain() throws {
-        let settings = ["--set", "cluster.replicas-per-master=2", "--replications", "2"]
-        let reported = try report(["maintenance", Tool.twoNodes] + settings)
-        #expect(reported.page.contains("WARN rolling-restart: kubectl hangs"))
-        #expect(reported.page.contains("| drain of node1 + pdb | hangs | - | - |"))
-        #expect(!reported.page.contains("Add a PodDisruptionBudget"))
+    @Test("overview: work that never finishes shows no downtime")
+    func workInVain() throws {
+        let settings = ["--set", "cluster.replicas-per-master=2", "--runs", "2", "--no-advice", "-o", "json"]
+        let page: String = try SavedResult(Tool.run([Tool.twoNodes] + settings).output).report
+        #expect(page.contains(/rolling restart.*\| kubectl hangs \|/), "\(page)")
     }
 
     @Test("place: the probabilities, and every placement")
@@ -217,29 +152,6 @@ struct ResultReportTests {
         let reported = try report(of: SavedResult(pinned: "place"))
         #expect(reported.page.contains("a master shares a worker with its own replica in 75 % of placements"))
         #expect(reported.page.contains("| 13 % | 1/8 | node1 node2 node2 node1 node2 node1 |"))
-    }
-
-    @Test("rare: the formatted probability")
-    func rare() throws {
-        let reported = try report(
-            [
-                "rare", Tool.sixProcesses, "--scenario", "kill-master", "--event", "outage.anySlot > 7s", "--round",
-                "100", "--max-replications", "200",
-            ], statuses: [0, 3])
-        let probability = try #require(reported.json["probability"] as? Double)
-        #expect(reported.page.contains("a probability of \(Phrase.percent(probability)) (95 %: "))
-        let ratios = try #require(reported.json["likelihoodRatioInterval"] as? [Double])
-        #expect(reported.page.contains("(95 %: \(ratios.map { Digits.fixed($0, 3) }.joined(separator: " to ")))"))
-        try checkRepetition(reported)
-    }
-
-    @Test("compare-models: the files of both")
-    func compareModels() throws {
-        let reported = try report(of: SavedResult(pinned: "compare-models"))
-        let files = try #require((reported.json["inputs"] as? [String: Any])?["files"] as? [[String: String]])
-        let paths = files.compactMap { $0["path"] }
-        #expect(paths.contains("models/six-processes/environment.yaml"))
-        #expect(paths.contains("models/six-on-nfs/environment.yaml"))
     }
 
     @Test("replay: the verdict, and the recording's own digest")

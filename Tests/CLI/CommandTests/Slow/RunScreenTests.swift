@@ -1,13 +1,19 @@
+import Documents
 import Foundation
-import Reports
 import Testing
 
 @testable import CommandTests
 
 @Suite("run and timeline in a terminal")
 struct RunScreenTests {
-    private func screen(_ result: SavedResult, _ room: Report.Room = .narrow) -> [String] {
-        TerminalPage(result.file.result.report(in: room)).lines(width: 100)
+    private func screen(_ result: SavedResult, isWide: Bool = false) -> [String] {
+        result.result.screenLines(width: 100, isWide: isWide)
+    }
+
+    @Test("A master of a cache that returns quickly loses its keys")
+    func emptyReturn() throws {
+        let text: String = try Tool.run("run", "models/session-cache", "kill-master", "--runs", "2").prose
+        #expect(text.contains(/kill-master stops writes for [\d.]+ s, and loses keys/), "\(text)")
     }
 
     private func run(_ arguments: String...) throws -> String {
@@ -35,7 +41,7 @@ struct RunScreenTests {
 
     @Test func theScriptOfAFixNeedsWideOutput() throws {
         let (result, script) = (try SavedResult(pinned: "run-pod"), "preStop:")
-        #expect(!screen(result).joined().contains(script) && screen(result, .wide).joined().contains(script))
+        #expect(!screen(result).joined().contains(script) && screen(result, isWide: true).joined().contains(script))
     }
 
     @Test func aRestartThatComesFirstIsExplained() throws {

@@ -42,31 +42,6 @@ struct SharedWorkTests {
         #expect(merged.status == 0 && merged.output.contains("2 alternatives"), "\(merged.errors)")
     }
 
-    @Test("Merged parts of a rare event equal a single machine's result")
-    func rareParts() throws {
-        let scratch = try Scratch()
-        let files = (1...3).map { scratch.url.appending(path: "\($0).jsonl").path }
-        let rare = [
-            "rare", Tool.sixProcesses, "--scenario", "kill-master", "--event", "outage.anySlot > 9s", "--round", "100",
-            "--max-replications", "250",
-        ]
-        for (index, file) in files.enumerated() {
-            let part = try Tool.run(rare + ["--part", "\(index + 1)/3", "--resume", file])
-            #expect(part.status == 0, "\(part.errors)")
-        }
-        // A part that was killed in the middle of a line resumes there.
-        let done = try Data(contentsOf: URL(filePath: files[1]))
-        try done.prefix(done.count / 2).write(to: URL(filePath: files[1]))
-        #expect(try Tool.run(rare + ["--part", "2/3", "--resume", files[1]]).status == 0)
-        #expect(try Data(contentsOf: URL(filePath: files[1])) == done)
-        let merged = try Tool.run(["merge"] + files + ["-o", "json"])
-        let whole = try Tool.run(rare + ["-o", "json"])
-        #expect(merged.output == whole.output && merged.status == whole.status, "\(merged.errors)")
-        #expect(whole.output.contains("\"probability\": "))
-        let mixed = try Tool.run("merge", files[0], files[1])
-        #expect(mixed.status == 1 && mixed.errors.contains("of 3 parts this one is missing: 3"), "\(mixed.errors)")
-    }
-
     @Test("Invalid parts are rejected")
     func refusedParts() throws {
         for (part, words) in [

@@ -4,7 +4,7 @@ import Testing
 
 @testable import CommandTests
 
-@Suite("rehearse sweep, compare-models and expectations")
+@Suite("rehearse sweep, diff and expectations")
 struct SweepCommandTests {
     private static let arguments = [
         "sweep", Tool.sixProcesses, "--scenario", "kill-master", "--vary", "cluster-node-timeout=2000,5000",
@@ -35,7 +35,7 @@ struct SweepCommandTests {
             ["sweep", Tool.twoNodes, "--scenario", "delete-pod", "--vary", "cluster-node-timeout=2000,5000"] + tooMany)
         #expect(sweep.errors.components(separatedBy: "pods never start").count == 2, "\(sweep.errors)")
         let comparison = try Tool.run(
-            ["compare-models", Tool.twoNodes, Tool.twoNodes, "--scenario", "delete-pod"] + tooMany)
+            ["diff", Tool.twoNodes, Tool.twoNodes] + tooMany)
         #expect(comparison.errors.contains("pods never start"), "\(comparison.errors)")
     }
 
@@ -109,7 +109,7 @@ struct SweepCommandTests {
         #expect(wrong.status == 1 && wrong.errors.contains(":1: no quantity") && wrong.output.isEmpty)
     }
 
-    @Test("compare-models lists the differences and their effects")
+    @Test("diff shows the effect of a changed setting in a model's folder")
     func models() throws {
         let scratch = try Scratch()
         let copy = scratch.url.appending(path: "mine")
@@ -118,17 +118,11 @@ struct SweepCommandTests {
         let text = try String(contentsOf: file, encoding: .utf8)
         try text.replacing("cluster-node-timeout: 5000", with: "cluster-node-timeout: 2000")
             .write(to: file, atomically: true, encoding: .utf8)
-        let result = try Tool.run(
-            "compare-models", Tool.sixProcesses, copy.path, "--scenario", "kill-master", "--replications", "10", "-o",
-            "json")
-        let json = try result.object()
-        let differences = try #require(json["differences"] as? [[String: Any]])
-        #expect(differences.map { $0["name"] as? String } == ["cluster-node-timeout"], "\(differences)")
-        let scenarios = try #require(json["scenarios"] as? [[String: Any]])
-        #expect(scenarios.count == 1)
-        let statistics = try #require(scenarios[0]["statistics"] as? [String: [String: Any]])
-        let difference = try #require(statistics["outage.anySlot p50"]?["difference"] as? [String: Any])
-        #expect((difference["value"] as? Double).map { $0 < -1000 } == true, "\(difference)")
+        let json = try Tool.run("diff", Tool.sixProcesses, copy.path, "--runs", "10", "-o", "json").object()
+        let figures = try #require((json["clusters"] as? [[String: Any]])?.first?["figures"] as? [[String: Any]])
+        let crash = try #require(figures.first { $0["id"] as? String == "kill-master" })
+        let (before, after) = try (#require(crash[number: "before.value"]), #require(crash[number: "after.value"]))
+        #expect(after < before - 1000, "\(crash)")
     }
 
     @Test(
@@ -160,7 +154,7 @@ struct SweepCommandTests {
         "run": "table, wide, markdown, json, yaml, csv, junit",
         "sweep": "table, wide, markdown, json, yaml, csv, junit",
         "check": "table, wide, markdown, json, yaml, sarif, junit", "place": "table, wide, markdown, json, yaml",
-        "scenarios": "table, wide, markdown, json, yaml", "advise": "table, wide, markdown, json, yaml",
+        "scenarios": "table, wide, markdown, json, yaml", "clients": "table, wide, markdown, json, yaml",
         "capacity": "table, wide, markdown, json, yaml, junit", "timeline": "table, wide, markdown, json, yaml",
     ]
 

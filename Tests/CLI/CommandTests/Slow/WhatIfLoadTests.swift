@@ -26,7 +26,7 @@ struct WhatIfLoadTests {
         (cache, "peak=2x,8x,20x,40x lose-worker kill-master drain", ["lose-worker", "worse with peak=40x"]),
         (Tool.sixProcesses, "traffic=50k/s", ["load of the busiest thread unknown"]),
         (Tool.twoNodes, "traffic=5x for=4h kill-master", ["demand.peakFor: 4h", "kill-master stops writes"]),
-        (Tool.twoNodes, "slow-command=1s,30s", ["freeze-master for=1s 1.0 s", "with a failover."]),
+        (Tool.twoNodes, "slow-command=1s,30s", ["freeze-master for=1s 1.0 s", "s, with a failover"]),
         (Tool.twoNodes, "data=2x", [" needs ", "Next rehearse capacity"]),
         (Tool.twoNodes, "shards=4", ["reshards 25 % of the slots"]),
         (Tool.twoNodes, "version=redis:8", ["restarts every pod (writes stop for about"]),

@@ -1,9 +1,10 @@
 import Foundation
 import Testing
 
+@testable import ClusterAnswers
 @testable import CommandTests
 
-@Suite("check, place and advise report zones as well as workers")
+@Suite("check, place and the overview report zones as well as workers")
 struct ZoneCommandTests {
     /// Six pods on six workers, w0 to w5, in zones a, b, c, a, b, c. redis-4 is in the same zone as its master,
     /// redis-0.
@@ -87,18 +88,13 @@ struct ZoneCommandTests {
         #expect((json["answer"] as? String)?.contains("a zone holds a master and all its replicas in") == true)
     }
 
-    @Test("advise names a fatal zone, and the assumption about roles")
-    func advise() throws {
+    @Test("The overview names a fatal zone, and the assumption about roles")
+    func overview() throws {
         let scratch = try Scratch()
         try Self.write(into: scratch)
-        let json = try Tool.run("advise", scratch.url.path, "--replications", "2", "--quiet", "-o", "json").object()
-        let answer = try #require(json["answer"] as? String)
-        let expected =
-            "If the roles are as assumed, if zone a dies, all writes stop until it is back. "
-            + "If every master has a replica, first: let rehearse apply read the real roles and make them safe."
-        #expect(answer == expected)
-        #expect(json["dangerousZones"] as? [String] == ["zone a"] && json["survivesAnyZone"] as? Double == 0)
-        let first = try #require((json["proposals"] as? [[String: Any]])?.first)
-        #expect(first["key"] as? String == "roles")
+        let cluster: ClusterOverview = try Tool.overview(scratch.url.path, "--runs", "2")
+        #expect(cluster.headline == "if the roles are as assumed, if zone a dies, all writes stop until it is back")
+        #expect(cluster.zones?.map(\.name) == ["zone a", "zone b", "zone c"])
+        #expect(cluster.zones?.map(\.survival) == [0, 1, 1] && cluster.fixes.first?.key == "roles")
     }
 }

@@ -12,7 +12,7 @@ import SystemModel
 import Testing
 
 @testable import ClusterAnswers
-@testable import Results
+@testable import Documents
 @testable import Studies
 @testable import SurvivalTests
 
@@ -75,7 +75,7 @@ struct EvidencePropertyTests {
         }
     }
 
-    @Test("The gate, the overview, advise, check and watch's losses agree", arguments: 0..<16)
+    @Test("The gate, the overview, check and watch's losses agree", arguments: 0..<16)
     func commandsAgree(seed: Int) throws {
         let cluster = TrueCluster(seed: seed)
         let evidence = seed.isMultiple(of: 2) ? EvidenceKinds.all : [.manifests, .pods, .nodes, .job, .configuration]

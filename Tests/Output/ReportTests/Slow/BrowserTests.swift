@@ -1,8 +1,9 @@
 import Foundation
 import Testing
 
+@testable import Commands
+@testable import Documents
 @testable import ReportTests
-@testable import Reports
 
 @Suite("Reports in a browser", .needsBrowser, .needsGnuplot, .serialized)
 struct BrowserTests {
@@ -47,7 +48,7 @@ struct BrowserTests {
     func silent(scheme: Browser.Scheme) throws {
         let browser = try Browser()
         defer { browser.close() }
-        let reports = ReportBuilder.reports(of: [try Samples.forecast(), try Samples.result(Samples.replay)])
+        let reports = ReportSet(of: [try Samples.forecast(), try Samples.result(Samples.replay)])
         let visit = try browser.visit(try HTMLPage(reports, gnuplot: Gnuplot()).text(), scheme)
         #expect(visit.console.isEmpty && visit.requests.isEmpty)
         #expect(visit.document.contains("</svg>") && visit.document.contains("Reproduce"))
@@ -70,7 +71,7 @@ struct BrowserTests {
         let browser = try Browser()
         defer { browser.close() }
         let results = [try Samples.forecast(), try Samples.result(Samples.replay)]
-        let reports = ReportBuilder.reports(of: try results + Samples.withCharts.map(Samples.shippedResult))
+        let reports = ReportSet(of: try results + Samples.withCharts.map(Samples.shippedResult))
         var page = try HTMLPage(reports, gnuplot: Gnuplot()).text()
         if isNarrow {
             // The browser's window can't be made as narrow as a phone.
@@ -99,7 +100,7 @@ struct BrowserTests {
             parent.document.title = innerWidth + ':' + names.join();
             </script></body>
             """
-        let page = try HTMLPage(ReportBuilder.reports(of: Samples.allPinned()), gnuplot: nil).text()
+        let page = try HTMLPage(ReportSet(of: Samples.allPinned()), gnuplot: nil).text()
             .replacing(/<meta http-equiv[^>]*>/, with: "").replacing("</body>", with: script)
         // Unlike the browser's window, a frame can be as narrow as a phone.
         let frame = "<iframe width=\"\(width)\" srcdoc=\"\(Markup.escaped(page))\"></iframe>"
@@ -113,7 +114,7 @@ struct BrowserTests {
         let browser = try Browser()
         defer { browser.close() }
         let result = try Samples.shippedResult(Samples.package.appending(path: "reports/\(name).json"))
-        let page: String = try HTMLPage(ReportBuilder.reports(of: [result]), gnuplot: Gnuplot()).text()
+        let page: String = try HTMLPage(ReportSet(of: [result]), gnuplot: Gnuplot()).text()
         let pages: Int = try browser.printedPages(of: page)
         #expect((1...6).contains(pages))
     }

@@ -3,8 +3,8 @@ import FoundationXML
 import TestSupport
 import Testing
 
+@testable import Documents
 @testable import ReportTests
-@testable import Reports
 
 @Suite("Charts")
 struct ChartTests {
@@ -54,13 +54,6 @@ struct ChartTests {
         #expect(chart([.points([], .first, name: "a")]).legend.map(\.name) == ["a"])
         #expect(text.contains("$d0 << EOD\n0.0 1.0\nEOD"))
         #expect(text.contains("set label 'c' at first 1.0,1.0 left"))
-    }
-
-    @Test("Labels are placed even at the largest possible numbers")
-    func hugeNumbers() {
-        let axis = Chart.Axis("", low: -1.7e308, high: 1.7e308)
-        let points = [Chart.Point(1.7e308, -1.7e308), Chart.Point(-1.7e308, 1.7e308)]
-        #expect(CurveLabels(points, x: axis, y: axis).marks([("a", .text), ("b", .text)]).count == 2)
     }
 
     @Test("Each kind of mark is drawn, and an empty chart is not an error", .needsGnuplot)

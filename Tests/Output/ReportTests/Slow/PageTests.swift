@@ -1,15 +1,17 @@
 import Foundation
 import Testing
 
+@testable import WhatIfAnswers
+@testable import ClusterAnswers
+@testable import Commands
+@testable import Documents
 @testable import ReportTests
-@testable import Reports
-@testable import Results
 
 @Suite("Reports of results")
 struct PageTests {
     @Test("A report has its parts in their order")
     func order() throws {
-        let page = try HTMLPage(ReportBuilder.reports(of: [Samples.forecast()]), gnuplot: nil).text()
+        let page = try HTMLPage(ReportSet(of: [Samples.forecast()]), gnuplot: nil).text()
         let parts = [
             "stops writes for over 60 s in 1.0", "median write downtime", "A typical run",
             "What of small?", "Write downtime is 7.00 s (95 %: 6.90 to 7.10 s)", "Outcome",
@@ -29,8 +31,9 @@ struct PageTests {
     @Test("A Pending pod keeps its position in the placement")
     func pendingPod() throws {
         var result = try Samples.placement()
-        result.placements = [.init(nodes: ["a", nil, "b"], probability: .init(value: 1))]
-        let page = MarkdownPage([result.report(in: .file)]).text
+        let pending: [PlaceResult.Outcome] = [.init(nodes: ["a", nil, "b"], probability: .init(value: 1))]
+        result = try result.setting("placements", to: pending)
+        let page = MarkdownPage(ReportSet([result.document.report])).text
         #expect(page.contains("Placements of r-0 to r-2") && page.contains("| a Pending b |"), "\(page)")
     }
 
@@ -39,8 +42,8 @@ struct PageTests {
         let lines = ["spec:", "  maxUnavailable: 1", "# ``` <b>"]
         var report = Report(title: "t", question: nil, answer: ["a"])
         report.sections = [Report.Section("s", [.code(lines)])]
-        #expect(MarkdownPage([report]).text.contains("\n````\nspec:\n  maxUnavailable: 1\n# ``` <b>\n````\n"))
-        let html = try HTMLPage([report], gnuplot: nil).text()
+        #expect(MarkdownPage(ReportSet([report])).text.contains("\n````\nspec:\n  maxUnavailable: 1\n# ``` <b>\n````\n"))
+        let html = try HTMLPage(ReportSet([report]), gnuplot: nil).text()
         #expect(html.contains("<code>spec:\n  maxUnavailable: 1\n# ``` &lt;b&gt;</code></pre>"))
     }
 
@@ -55,7 +58,7 @@ struct PageTests {
 
     @Test("A replay beside a forecast is its validation")
     func validation() throws {
-        let reports = ReportBuilder.reports(of: [try Samples.forecast(), try Samples.result(Samples.replay)])
+        let reports = ReportSet(of: [try Samples.forecast(), try Samples.result(Samples.replay)]).reports
         let statement = "Compared with 1 recording of redis:7.0: agrees, because no stage is off."
         #expect(reports[0].validation.first == statement)
         #expect(reports[1].answer.first == statement)
@@ -68,7 +71,7 @@ struct PageTests {
     @Test("Names from a user's files are escaped in every format", .needsGnuplot)
     func hostile() throws {
         let name = Samples.hostileName
-        let reports = ReportBuilder.reports(of: [try Samples.forecast(named: name, worker: name)])
+        let reports = ReportSet(of: [try Samples.forecast(named: name, worker: name)])
         let directory = FileManager.default.currentDirectoryPath
         let page = try HTMLPage(reports, gnuplot: Gnuplot()).text()
         #expect(!FileManager.default.fileExists(atPath: directory + "/owned"))
@@ -84,7 +87,7 @@ struct PageTests {
 
     @Test("A page loads no external script, style sheet, image or font, and its policy forbids them")
     func selfContained() throws {
-        let page = try HTMLPage(ReportBuilder.reports(of: [Samples.forecast()]), gnuplot: nil).text()
+        let page = try HTMLPage(ReportSet(of: [Samples.forecast()]), gnuplot: nil).text()
         for word in ["<script", "src=", "@import", "url(", "https://"] { #expect(!page.contains(word), "\(word)") }
         #expect(page.contains("default-src 'none'"))
     }
@@ -92,7 +95,7 @@ struct PageTests {
     @Test("The same result gives the same bytes", .needsGnuplot)
     func sameBytes() throws {
         func page() throws -> String {
-            try HTMLPage(ReportBuilder.reports(of: [Samples.forecast()]), gnuplot: Gnuplot()).text()
+            try HTMLPage(ReportSet(of: [Samples.forecast()]), gnuplot: Gnuplot()).text()
         }
         let first = try page()
         #expect(first == (try page()))
@@ -105,7 +108,7 @@ struct PageTests {
 
     @Test("A drawing has a text description")
     func alternatives() throws {
-        let reports = ReportBuilder.reports(of: [try Samples.forecast(), try Samples.result(Samples.replay)])
+        let reports = ReportSet(of: [try Samples.forecast(), try Samples.result(Samples.replay)]).reports
         let figures = reports.flatMap(\.sections).flatMap(\.blocks).compactMap { block -> Report.Picture? in
             if case .figure(let figure) = block { figure } else { nil }
         }
@@ -125,7 +128,7 @@ struct PageTests {
     func stranger() throws {
         let text =
             #"{"format": "rehearse.other/v1", "model": "m", "answer": "It fits.", "command": "rehearse other m"}"#
-        let markdown = MarkdownPage(ReportBuilder.reports(of: [try Samples.result(text)])).text
+        let markdown = MarkdownPage(ReportSet(of: [try Samples.result(text)])).text
         #expect(markdown.hasPrefix("# m\n\n**It fits.**") && markdown.contains("`rehearse other m`"))
     }
 
@@ -146,13 +149,13 @@ struct PageTests {
              "scenarioErrors": []}
             """
         let result = try Samples.result(text)
-        let page = MarkdownPage(ReportBuilder.reports(of: [result])).text
+        let page = MarkdownPage(ReportSet(of: [result])).text
         #expect(page.contains("**m: 2 problems, 1 note**"))
         #expect(page.contains("\n- problem: a: x: y\n- problem: b: x\\\n  -&gt; z\n- note: c: w: v\\\n  -&gt; u\n"))
-        let html = try HTMLPage(ReportBuilder.reports(of: [result]), gnuplot: nil).text()
+        let html = try HTMLPage(ReportSet(of: [result]), gnuplot: nil).text()
         #expect(html.ranges(of: "Fix: z").count == 2 && html.contains("class=\"verdict down\""))
         // By default a terminal only names the findings that apply to most clusters.
-        let brief = result.result.report(in: .narrow).dashboards.flatMap(\.sections).flatMap(\.blocks)
+        let brief = try #require(result.result).document.screen.flatMap(\.blocks)
         #expect(
             brief.contains(.paragraph("Also true here, as in most clusters: w. --verbose explains them.")),
             "\(brief)")
@@ -165,8 +168,8 @@ struct PageTests {
              "predicted": {"share": 1, "p5": 2000, "p50": 6000, "p95": 10000}}
             """
         let text = Samples.replay.replacing("\"stages\": []", with: "\"stages\": [\(stage)]")
-        let report = try Samples.result(text).result.report(in: .narrow)
-        let figures = report.sections.flatMap(\.blocks).compactMap {
+        let screen = try #require(Samples.result(text).result).document.screen
+        let figures = screen.flatMap(\.blocks).compactMap {
             if case .figure(let figure) = $0 { figure } else { nil }
         }
         let figure = try #require(figures.first)
@@ -193,7 +196,7 @@ struct PageTests {
 @Suite("Charts and answers match the results")
 struct TruthfulPageTests {
     private func figures(_ text: String) throws -> [Report.Picture] {
-        ReportBuilder.reports(of: [try Samples.result(text)]).flatMap(\.sections).flatMap(\.blocks).compactMap {
+        ReportSet(of: [try Samples.result(text)]).reports.flatMap(\.sections).flatMap(\.blocks).compactMap {
             if case .figure(let figure) = $0 { figure } else { nil }
         }
     }
@@ -224,7 +227,7 @@ struct TruthfulPageTests {
             with: """
                 "assumptions": [{"subject": "cluster", "value": "b follows a", "source": "open", "kind": "reader"},
                 """)
-        let page = try HTMLPage(ReportBuilder.reports(of: [try Samples.result(text)]), gnuplot: nil).text()
+        let page = try HTMLPage(ReportSet(of: [try Samples.result(text)]), gnuplot: nil).text()
         let decision = try #require(page.range(of: "<p>Cluster: b follows a.</p>"))
         #expect(decision.upperBound < (try #require(page.range(of: "Estimates that were not measured"))).lowerBound)
     }
@@ -266,7 +269,7 @@ struct TruthfulPageTests {
         let alternatives = [("2s", "0", 0), ("2s", "60", 0), ("60s", "0", 0), ("60s", "60", 57_680)]
             .map(TruthfulPageTests.alternative).joined(separator: ",")
         let text = TruthfulPageTests.sweep.replacing("ALTERNATIVES", with: alternatives)
-        let report = ReportBuilder.reports(of: [try Samples.result(text)])[0]
+        let report = ReportSet(of: [try Samples.result(text)]).reports[0]
         #expect(
             report.answer == [
                 "No replica is promoted in any of these cases (95 %: at most 1.3 %). "
@@ -297,7 +300,7 @@ struct TruthfulPageTests {
                 + "{\"value\": 2, \"unit\": \"\(unit)\"}}}"
         }.joined(separator: ",")
         let text = TruthfulPageTests.sweep.replacing("ALTERNATIVES", with: alternatives)
-        #expect(ReportBuilder.reports(of: [try Samples.result(text)])[0].answer.first == answer)
+        #expect(ReportSet(of: [try Samples.result(text)]).reports[0].answer.first == answer)
     }
 
     @Test("A sweep over three or more numbers is drawn as curves, one for each of the other settings")
@@ -309,18 +312,6 @@ struct TruthfulPageTests {
         #expect(figures.count == 2)
         #expect(figures.allSatisfy { $0.chart.legend.map(\.name) == ["load=0", "load=60"] })
         #expect(figures[0].chart.x.label == "for (how long it hangs)")
-    }
-
-    @Test("Neighbouring labels on a curve don't overlap, or are omitted")
-    func labels() {
-        let axes = (Chart.Axis("x", low: 0, high: 10), Chart.Axis("y", low: 1, high: 100, isLogarithmic: true))
-        let points = [Chart.Point(2, 50), Chart.Point(8, 5), Chart.Point(8.01, 4.9), Chart.Point(8.02, 4.8)]
-        let marks = CurveLabels(points, x: axes.0, y: axes.1).marks(["a", "b", "c", "d"].map { ($0, .muted) })
-        #expect(
-            marks == [
-                .text("a", at: points[0], .aboveRight, .muted), .text("b", at: points[1], .aboveRight, .muted),
-                .text("c", at: points[2], .belowLeft, .muted),
-            ])
     }
 }
 
@@ -351,7 +342,7 @@ struct DamagedResultTests {
                 guard !value.hasPrefix("\"rehearse.") else { continue }
                 let damaged = text.replacingCharacters(in: value.startIndex..<value.endIndex, with: replacement)
                 let reports = Samples.reports(ofDamaged: damaged)
-                #expect(reports.isEmpty || !MarkdownPage(reports).text.isEmpty)
+                #expect(reports.isEmpty || !MarkdownPage(ReportSet(reports)).text.isEmpty)
                 for case .figure(let figure) in reports.flatMap(\.sections).flatMap(\.blocks) {
                     #expect(!ChartScript(chart: figure.chart).text.isEmpty)
                 }

@@ -1,10 +1,11 @@
+import ClusterAnswers
 import Foundation
 import FoundationXML
-import Results
 import Testing
 
+@testable import Commands
+@testable import Documents
 @testable import ReportTests
-@testable import Reports
 
 /// Two shards on two workers. The master of the first dies, and its replica takes over.
 enum SampleStory {
@@ -52,7 +53,7 @@ enum SampleStory {
     }
 
     static func page(victim: String = "a0") throws -> String {
-        try HTMLPage(ReportBuilder.reports(of: [try Samples.result(text(victim: victim))]), gnuplot: nil).text()
+        try HTMLPage(ReportSet(of: [try Samples.result(text(victim: victim))]), gnuplot: nil).text()
     }
 }
 
@@ -105,7 +106,7 @@ struct StoryTests {
     @Test("A headline names the fault and its effect")
     func headline() throws {
         func headline(_ text: String) throws -> String {
-            let page = try HTMLPage(ReportBuilder.reports(of: [try Samples.result(text)]), gnuplot: nil).text()
+            let page = try HTMLPage(ReportSet(of: [try Samples.result(text)]), gnuplot: nil).text()
             return String(try #require(page.firstMatch(of: /<h1>(.*?)<\/h1>/)).1)
         }
         let text = SampleStory.text()
@@ -133,7 +134,7 @@ struct StoryTests {
     func damaged() throws {
         let text = SampleStory.text()
         let old = text.replacing("\"servers\": [", with: "\"others\": [")
-        let page = try HTMLPage(ReportBuilder.reports(of: [try Samples.result(old)]), gnuplot: nil).text()
+        let page = try HTMLPage(ReportSet(of: [try Samples.result(old)]), gnuplot: nil).text()
         #expect(!page.contains("class=\"story\"") && page.contains("suspects it"))
         for match in text.matches(of: /: (-?[0-9.]+|"[^"]*"|null|\[\])/) where !match.output.1.hasPrefix("\"rehearse.")
         {
@@ -141,7 +142,7 @@ struct StoryTests {
             for replacement in ["null", "-1e308", "\"b0\""] {
                 let damaged = text.replacingCharacters(in: value.startIndex..<value.endIndex, with: replacement)
                 let reports = Samples.reports(ofDamaged: damaged)
-                #expect(try reports.isEmpty || HTMLPage(reports, gnuplot: nil).text().contains("</html>"))
+                #expect(try reports.isEmpty || HTMLPage(ReportSet(reports), gnuplot: nil).text().contains("</html>"))
             }
         }
     }

@@ -3,6 +3,7 @@ import OperatingSystem
 import TestSupport
 import Testing
 
+@testable import Commands
 @testable import SchemaTests
 
 /// Python's jsonschema.
@@ -43,6 +44,8 @@ struct ValidationTests {
         arguments: [pinned, "reports", "Tests/Output/ReportTests/OldResults"])
     func saved(folder: String) throws {
         let files = try Checkout.files(in: Checkout.root.appending(path: folder), ending: ".json")
+            // The results of removed commands have no schema.
+            .filter { file in !RemovedCommands.replacements.keys.contains { file.lastPathComponent.hasPrefix("\($0)-") } }
         try #require(!files.isEmpty)
         #expect(try Validator.validate(files, isStrict: folder == Self.pinned) == (0, ""))
     }
@@ -56,7 +59,7 @@ struct ValidationTests {
             ("run-pod", "platform", "\"nomad\"", "$.platform enum"),
             ("run-pod", "parameters", #"{"pod": 1}"#, "$.parameters.pod type"),
             ("run-pod", "related", #"[{"question": "Why?"}]"#, "$.related[0] required"),
-            ("rare", "likelihoodRatioInterval", "[1]", "$.likelihoodRatioInterval anyOf"),
+            ("run-pod", "obstacles", #"[{"why": "a", "count": 1, "value": 1, "interval": [1]}]"#, "$.obstacles[0].interval"),
             ("timeline", "changes", #"[{"time": 0, "server": "a", "state": "off"}]"#, "$.changes[0] anyOf"),
         ])
     func wrong(answer: String, key: String, value: String, error: String) throws {

@@ -1,6 +1,8 @@
+@testable import ClusterAnswers
+@testable import WhatIfAnswers
+import Documents
 import Foundation
 import Randomness
-import Results
 import Testing
 
 @testable import CommandTests
@@ -129,7 +131,7 @@ struct AnswerLawTests {
         let session = try LawSession(.drawn(from: &random), seed: 9205, tally: LawTally())
         let answer = try session.whatIf(["appendonly=no", "storage=nfs", "out-of-memory"])
         let fix: EventFix = try #require(answer.result.clusters[0].alternative?.fix)
-        #expect(fix.words.isEmpty && fix.kept?.count == 2 && fix.harms == [] && fix.drawbacks == [])
+        #expect(fix.words.isEmpty && fix.kept.count == 2 && fix.harms == [] && fix.drawbacks == [])
     }
 
     /// The scheduler spreads pods by their StatefulSet's selector, so the Service of this fix changes no placement.
@@ -162,7 +164,7 @@ struct AnswerLawTests {
         let question = LawQuestion(changes: ["timeout=2s,8s"])
         let answer: LawAnswer<DiffResult> = try session.whatIf(question.words)
         var sides: [DiffResult.Cluster] = answer.result.clusters
-        sides[1].alternative?.fix = EventFix(text: "Choose timeout=8s: nothing gets worse.")
+        sides[1] = try sides[1].setting("alternative.fix.text", to: "Choose timeout=8s: nothing gets worse.")
         try ListLaw(session: session, question: question, screen: LawScreen(answer)).check(sides)
         #expect(session.tally.breaches.contains { $0.contains("timeout=8s is favoured") })
     }
@@ -173,9 +175,8 @@ struct AnswerLawTests {
         let question = LawQuestion(event: ["delete-master"])
         let answer: LawAnswer<DiffResult> = try session.whatIf(question.words)
         var side: DiffResult.Cluster = answer.result.clusters[0]
-        var fix: EventFix = try #require(side.alternative?.fix)
-        fix.downtime = 5000
-        fix.tried = [
+        var fix: EventFix = try #require(side.alternative?.fix).setting("downtime", to: 5000)
+        let tried: [EventFix.Trial] = [
             EventFix.Trial(
                 words: fix.words, recovers: true, meetsLimit: true, downtime: 0, harms: ["drain"], hasFatalHarm: false,
                 cost: 0),
@@ -183,13 +184,14 @@ struct AnswerLawTests {
                 words: ["probe"], recovers: true, meetsLimit: false, downtime: 2000, harms: [], hasFatalHarm: false,
                 cost: 1),
         ]
+        fix = try fix.setting("tried", to: tried)
         try FixLaws(session: session, question: question, side: side, fix: fix, screen: LawScreen(answer)).check()
 
         var row: DiffResult.Figure = try #require(side.askedEvent)
         row.after.diagnosis?.stages = [Diagnosis.Stage(id: "startDelay", time: 6000)]
         row.after.text = "overloaded"
         row.before.isDown = true
-        side.figures = [row]
+        side = try side.setting("figures", to: [row])
         try JudgeLaw(session: session).compareWithOverview(side)
         CauseLaw(session: session, claim: EventClaim(row.id, row.after)).check()
         FigureLaw(session: session).check(side)

@@ -1,4 +1,5 @@
-import Results
+@testable import ClusterAnswers
+import Documents
 
 @testable import CommandTests
 

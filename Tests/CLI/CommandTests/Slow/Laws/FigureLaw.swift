@@ -1,4 +1,6 @@
-import Results
+@testable import WhatIfAnswers
+@testable import ClusterAnswers
+import Documents
 
 @testable import CommandTests
 
@@ -33,7 +35,7 @@ struct FigureLaw {
             tally.expect(
                 !note.text.starts(with: /In \d+ of \d+ runs/), .figuresBelong, "\"\(note.text)\" names no event")
         }
-        func cell(_ id: String) -> DiffResult.Figure.Cell? { side.figures?.first { $0.id == id }?.after }
+        func cell(_ id: String) -> DiffResult.Figure.Cell? { side.figures.first { $0.id == id }?.after }
         guard let median = claim.median, !claim.isDown, !claim.isOccasional, claim.diagnosis != nil else { return }
         if let requests = cell("failedRequests") {
             tally.expect(

@@ -1,4 +1,6 @@
-import Results
+@testable import WhatIfAnswers
+import ClusterAnswers
+import Documents
 
 @testable import CommandTests
 
@@ -51,7 +53,7 @@ struct FixLaws {
     private func checkHarms(in fixed: DiffResult.Cluster) {
         let added: Set<String> = fixed.worseEvents.subtracting(side.worseEvents)
         // The other harms are figures of the year, and limits.
-        let others: [DiffResult.Figure] = (fixed.figures ?? []).filter { $0.kind != .event }
+        let others: [DiffResult.Figure] = fixed.figures.filter { $0.kind != .event }
         let named: [String] = (fix.harms ?? []).filter { id in !others.contains { $0.id == id } }
         tally.expect(
             added.isSubset(of: named), .fixIsHonest,
@@ -66,7 +68,7 @@ struct FixLaws {
     private func checkExposure(in fixed: DiffResult.Cluster) throws {
         guard [["lose-worker"], ["lose-zone"]].contains(question.event), !fix.words.isEmpty else { return }
         let all: DiffResult.Cluster =
-            fixed.year?.isEmpty == false ? fixed : try session.whatIf(fix.words + question.changes).result.clusters[0]
+            !fixed.year.isEmpty ? fixed : try session.whatIf(fix.words + question.changes).result.clusters[0]
         // The threshold is 5 %, and the margin allows for another sample of years.
         guard let exposure = all.exposure(to: question.event[0]), exposure > 0.08 else { return }
         let isStated: Bool = fix.exposure?.isWithin(0, or: 0.1, of: exposure) ?? false
@@ -104,11 +106,11 @@ struct FixLaws {
     }
 
     private func checkRank() {
-        guard let tried = fix.tried else { return }
+        guard !fix.tried.isEmpty else { return }
         guard let chosen = fix.chosen else {
-            return tally.expect(fix.kept?.isEmpty == false, .fixIsHonest, "\(fix.words) is not among those tried")
+            return tally.expect(!fix.kept.isEmpty, .fixIsHonest, "\(fix.words) is not among those tried")
         }
-        let better: [EventFix.Trial] = tried.filter { $0.outranks(chosen) }
+        let better: [EventFix.Trial] = fix.tried.filter { $0.outranks(chosen) }
         tally.expect(better.isEmpty, .fixIsHonest, "\(chosen) is chosen over \(better)")
     }
 
@@ -127,8 +129,8 @@ struct FixLaws {
             tally.expect(
                 fixed.askedEvent?.after.isDown == true, .fixIsHonest, "no fix is offered, but \(other.words) cures it")
         }
-        guard let tried = fix.tried, (side.askedEvent?.after.value ?? .infinity) > 1.5 * limit + 1000 else { return }
-        let cures: [EventFix.Trial] = tried.filter { $0.recovers && $0.meetsLimit && $0.harms?.isEmpty != false }
+        guard (side.askedEvent?.after.value ?? .infinity) > 1.5 * limit + 1000 else { return }
+        let cures: [EventFix.Trial] = fix.tried.filter { $0.recovers && $0.meetsLimit && $0.harms?.isEmpty != false }
         tally.expect(cures.isEmpty, .fixIsHonest, "no fix is offered, although \(cures.map(\.words)) would do")
     }
 }

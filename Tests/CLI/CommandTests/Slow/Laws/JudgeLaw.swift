@@ -1,4 +1,6 @@
-import Results
+@testable import WhatIfAnswers
+@testable import ClusterAnswers
+import Documents
 
 @testable import CommandTests
 

@@ -1,5 +1,7 @@
+@testable import WhatIfAnswers
+@testable import ClusterAnswers
+import Documents
 import Foundation
-import Results
 
 @testable import CommandTests
 
@@ -51,10 +53,10 @@ struct EventClaim: CustomStringConvertible {
 }
 
 extension EventFix {
-    var isOffered: Bool { !words.isEmpty || kept?.isEmpty == false }
+    var isOffered: Bool { !words.isEmpty || !kept.isEmpty }
 
     var chosen: Trial? {
-        tried?.first { Set($0.words) == Set(words) && Set($0.kept ?? []) == Set(kept ?? []) && $0.harms != nil }
+        tried.first { Set($0.words) == Set(words) && Set($0.kept) == Set(kept) && $0.harms != nil }
     }
 }
 
@@ -66,7 +68,7 @@ extension Double {
 }
 
 extension DiffResult.Cluster {
-    var eventRows: [DiffResult.Figure] { (figures ?? []).filter { $0.kind == .event } }
+    var eventRows: [DiffResult.Figure] { figures.filter { $0.kind == .event } }
 
     var askedEvent: DiffResult.Figure? { eventRows.first { $0.id == alternative?.events.first } }
 
@@ -85,6 +87,6 @@ extension DiffResult.Cluster {
     /// The fraction of the year in which the loss of a worker or zone is fatal after the change; nil for other events.
     func exposure(to event: String) -> Double? {
         let names: [String: DiffResult.YearFigure.Name] = ["lose-worker": .workerExposure, "lose-zone": .zoneExposure]
-        return year?.first { $0.id == names[event] }?.after
+        return year.first { $0.id == names[event] }?.after
     }
 }

@@ -1,6 +1,7 @@
+@testable import ClusterAnswers
+@testable import WhatIfAnswers
+import Documents
 import Foundation
-import Reports
-import Results
 import ScratchModels
 
 @testable import CommandTests
@@ -59,7 +60,7 @@ final class LawSession {
         defer { tally.cpuSeconds[arguments[0], default: 0] += Double(clock() - start) / 1e6 }
         let jobs: [String] = arguments[0] == "timeline" ? [] : ["--jobs", "1"]
         let streams: Tool.Result = try Tool.run(arguments + ["-o", "json"] + jobs)
-        return (streams, streams.output.isEmpty ? nil : try SavedResult(streams.output).file.result)
+        return (streams, streams.output.isEmpty ? nil : try SavedResult(streams.output).result)
     }
 
     func whatIf(_ words: [String]) throws -> LawAnswer<DiffResult> { try ask(["what-if", path] + words + runs) }

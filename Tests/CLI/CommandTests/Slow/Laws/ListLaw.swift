@@ -1,4 +1,5 @@
-import Results
+@testable import WhatIfAnswers
+import Documents
 
 @testable import CommandTests
 

@@ -1,5 +1,6 @@
-import Reports
-import Results
+@testable import ClusterAnswers
+@testable import WhatIfAnswers
+import Documents
 
 @testable import CommandTests
 
@@ -35,7 +36,7 @@ extension LawScreen {
         let clusters: [DiffResult.Cluster] = answer.result.clusters
         self.init(
             kind: "what-if", command: answer.command,
-            lines: ComparisonScreen(answer.result, width: Self.width, isWide: false).lines.map(\.text),
+            lines: answer.result.screenLines(width: Self.width),
             warnings: answer.streams.errors, headline: clusters.count == 1 ? clusters[0].headline : answer.result.answer
         )
     }
@@ -43,14 +44,14 @@ extension LawScreen {
     init(_ answer: LawAnswer<OverviewResult>, hasPlan: Bool) {
         self.init(
             kind: hasPlan ? "overview" : "overview --no-advice", command: answer.command,
-            lines: OverviewText(answer.result, width: Self.width).lines.map(\.text), warnings: answer.streams.errors,
+            lines: answer.result.screenLines(width: Self.width), warnings: answer.streams.errors,
             headline: answer.result.clusters[0].headline, wordLimit: 320)
     }
 
     init(_ answer: LawAnswer<RunResult>) {
         self.init(
             kind: "run", command: answer.command,
-            lines: TerminalPage(answer.result.report(in: .narrow)).lines(width: Self.width),
+            lines: answer.result.screenLines(width: Self.width),
             warnings: answer.streams.errors)
     }
 }
@@ -85,7 +86,7 @@ struct ScreenLaw {
     }
 
     func check(_ side: DiffResult.Cluster, asked question: LawQuestion, isOnlySide: Bool = true) {
-        let figures: [DiffResult.Figure] = side.figures ?? []
+        let figures: [DiffResult.Figure] = side.figures
         if let row = figures.first(where: { $0.after.text.contains("overloaded") }) {
             expect("overloaded", "not fit", because: "\(row.id) is overloaded")
         }
@@ -102,7 +103,7 @@ struct ScreenLaw {
         if isOnlySide, let cell = side.askedEvent?.after, cell.isDown == true, let effect = cell.effect {
             tally.expect(!side.headline.contains("\(effect), but "), .nothingHidden, "an outage is worded as a gain")
         }
-        if side.notes?.contains(where: { $0.contains("stuck") }) == true {
+        if side.notes.contains(where: { $0.contains("stuck") }) {
             expect("stuck", because: "clients get stuck")
         }
         let effects: [(setting: String, figure: String, phrase: String)] = [

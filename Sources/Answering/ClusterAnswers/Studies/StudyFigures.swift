@@ -1,7 +1,0 @@
-import Statistics
-import Wording
-
-/// Human-readable formats for the figures of studies.
-extension Phrase {
-    static func share(_ share: Share) -> String { "\(percent(share.value)) (\(percentInterval(share.interval)))" }
-}
