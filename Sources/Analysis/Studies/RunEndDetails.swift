@@ -48,7 +48,7 @@ package final class RunEndDetails: Sendable {
         if index < RunEndDetails.maxRecordedRuns {
             let end = End(
                 seen: FinalStates.Seen(simulation, workers: workers),
-                unserved: ExampleRun.unserved(simulation, outcome), restartsEnded: simulation.restartsEnded,
+                unserved: ExampleRun.unserved(in: simulation), restartsEnded: simulation.restartsEnded,
                 replicationLag: outcome.longestReplicationLag,
                 situations: (simulation.firstSituation, simulation.lastSituation))
             observations.withLock { $0.ends[index] = end }

@@ -10,7 +10,7 @@ package import SystemModel
 ///
 /// Each timeout is simulated to give one point of a curve. The recommended timeout is the curve's knee, where reducing
 /// either cost starts to raise the other sharply.
-package struct TimeoutTradeoff: Sendable {
+package enum TimeoutTradeoff {
     package struct Point: Sendable {
         /// `cluster-node-timeout`, ms.
         package let timeout: Int64
@@ -19,12 +19,6 @@ package struct TimeoutTradeoff: Sendable {
         package let falseFailovers: FalseFailovers
     }
 
-    package let points: [Point]
-    /// All requested timeouts were simulated.
-    package let isComplete: Bool
-    /// The index of the knee in `points`; nil if there are fewer than three points or the curve has no clear bend.
-    package let knee: Int?
-
     /// A monthly false failover rate below this counts as zero: one in eight years.
     package static let negligible = 0.01
     /// Commonly used timeouts, ms.
@@ -32,25 +26,18 @@ package struct TimeoutTradeoff: Sendable {
     /// Runs per timeout behind the recommendation.
     private static let runsForDecision = 12
 
-    /// The curve whose knee is recommended.
-    package static func decisive(for model: SystemModel, _ effort: Effort) throws(Interrupted) -> TimeoutTradeoff {
-        let curve = TimeoutTradeoff(
-            curveOf: model, timeouts: timeouts(of: model), effort.with(runCount: runsForDecision))
-        guard curve.isComplete else { throw Interrupted() }
-        return curve
-    }
-
-    private init(curveOf model: SystemModel, timeouts: [Int64], _ effort: Effort) {
+    /// The recommended timeout in ms; nil without failovers, or if the curve has no clear bend.
+    package static func best(for model: SystemModel, _ effort: Effort) throws(Interrupted) -> Int64? {
+        guard model.shape.isReplicated, model.defect == nil else { return nil }
         var points: [Point] = []
-        for timeout in timeouts {
-            guard let point = TimeoutTradeoff.point(model, timeout, effort) else { break }
-            points.append(point)
+        for timeout in timeouts(of: model) {
+            guard let point = point(model, timeout, effort.with(runCount: runsForDecision)) else { throw Interrupted() }
+            if point.falseFailovers.canFailOver { points.append(point) }
         }
-        self.points = points
-        isComplete = points.count == timeouts.count
-        knee = TimeoutTradeoff.knee(
+        let index: Int? = knee(
             points.map { ($0.outage.p50.value, $0.falseFailovers.total.value) },
             now: points.firstIndex { $0.timeout == model.conf.nodeTimeout })
+        return index.map { points[$0].timeout }
     }
 
     /// The `usual` timeouts and the model's current one, in ms and ascending.

@@ -62,11 +62,11 @@ struct Rehearse: ParsableCommand {
         ])
 
     static var commandNames: [String] {
-        configuration.subcommands.flatMap { [$0._commandName] + $0.configuration.aliases } + ["help"]
+        configuration.subcommands.map { $0._commandName } + ["help"]
     }
 
     static func command(named name: String) -> (any ParsableCommand.Type)? {
-        configuration.subcommands.first { $0._commandName == name || $0.configuration.aliases.contains(name) }
+        configuration.subcommands.first { $0._commandName == name }
     }
 }
 

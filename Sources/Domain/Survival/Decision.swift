@@ -11,7 +11,8 @@ extension ClusterState {
     /// - Parameter simulated: nil judges by the protocol's rules alone, which is exact for the loss of workers and
     ///   zones unless the simulation finds something worse.
     package func verdict(of fault: Fault, simulated: SimulatedResult? = nil) -> Verdict {
-        let verdict = decide(fault, simulated: simulated)
+        var verdict = decide(fault, simulated: simulated)
+        if verdict.harm != nil, !isDownAlready, mayGetOtherObjects { verdict = .undecided(needs: [.notUnderstood]) }
         checkInvariants(of: verdict, for: fault, simulated: simulated)
         return verdict
     }

@@ -1,6 +1,9 @@
 package import SystemModel
 
 extension ClusterState {
+    /// The objects that were not rendered may have the cure for a failure.
+    var mayGetOtherObjects: Bool { unreadItems().contains { $0.scope == .objects } }
+
     /// The hooks, sidecars and other parts of the input that Rehearse does not understand, and that could affect a
     /// fault. Those that the user has declared harmless (`vouched`) are left out.
     ///
@@ -16,7 +19,7 @@ extension ClusterState {
 extension UnreadItem.Scope {
     fileprivate func includes(_ kind: FaultKind) -> Bool {
         switch self {
-        case .everything: true
+        case .objects, .everything: true
         case .restarts: kind != .loseWorker && kind != .loseZone
         case .upgrades: kind == .upgradeWorkers
         case .stops: kind.isPlanned || kind == .restartAll

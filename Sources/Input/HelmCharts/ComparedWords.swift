@@ -33,7 +33,7 @@ struct ComparedWords {
                 guard visible.contains(where: { Self.mentions(action.1, $0) }) else { continue }
                 if let variable = action.1.firstMatch(of: /(\$\w+)\s*:?=/)?.1 { visible.append(String(variable)) }
                 let compares: Bool = action.1.contains(/\b(eq|ne|has|hasPrefix|hasSuffix|contains|regexMatch)\s/)
-                guard compares || action.1.contains(/\b(dig|hasKey|index|[gG]et)\s/) else { continue }
+                guard compares || action.1.contains(/(\b(dig|hasKey|index|get)|\.Get)\s/) else { continue }
                 // The name and the arguments of a helper are not compared.
                 let operands: Substring = action.1.replacing(/(include|template) "[^"]*"|\(dict [^()]*\)/, with: "")
                 documents = documents ?? values.flatMap { (try? YAMLReader.documents(of: $0)) ?? [] }

@@ -1,9 +1,15 @@
 private import CYAML
+import FoundationEssentials
 import Glibc
 
 /// Byte-level scans of a text. Files have tens of millions of bytes, and the calling modules are not optimised.
 package enum TextBytes {
     private static let delete: UInt8 = 0x7F
+
+    /// Nil if the text is not base64. Line breaks are skipped, as Kubernetes does.
+    package static func fromBase64(_ text: String) -> [UInt8]? {
+        Data(base64Encoded: text.filter { !$0.isNewline }).map(Array.init)
+    }
 
     /// The offset of the first control character other than a tab or a line ending.
     package static func firstControl(in bytes: [UInt8]) -> Int? {

@@ -15,7 +15,7 @@ package struct ModelFolder: Sendable {
         package var isOccupied = false
     }
 
-    /// What became of the user's edits.
+    /// The outcome for each of the user's edits.
     package struct Edits: Sendable {
         /// For each file, the settings that it keeps.
         package var kept: [(file: String, settings: [String])] = []

@@ -28,31 +28,36 @@ package struct ExampleRun: Sendable {
             }
             let simulation = ClusterSimulation(model: model, scenario: scenario, seed: seed)
             simulation.recorder.keepsServing = true
-            let outcome = simulation.replicate(runNumber)
-            return ExampleRun(name: name, runNumber: runNumber, unserved: unserved(simulation, outcome))
+            _ = simulation.replicate(runNumber)
+            return ExampleRun(name: name, runNumber: runNumber, unserved: unserved(in: simulation))
         }
     }
 
     /// When some slot had no master that accepted writes in the run that has just ended, ns after the fault.
     ///
     /// - Parameter simulation: one that `keepsServing`.
-    package static func unserved(_ simulation: ClusterSimulation, _ outcome: Outcome) -> [Range<Int64>] {
-        joined(
-            UnservedSpan.all(
-                simulation.recorder.servingChanges, victims: outcome.victims,
-                until: simulation.scenario?.horizon ?? 0))
+    package static func unserved(in simulation: ClusterSimulation) -> [Range<Int64>] {
+        unserved(after: simulation.recorder.servingChanges, until: simulation.scenario?.horizon ?? 0)
     }
 
-    /// Merges adjacent spans, whichever server they are attributed to.
-    private static func joined(_ spans: [UnservedSpan]) -> [Range<Int64>] {
-        var times: [Range<Int64>] = []
-        for span in spans {
-            if let last = times.last, last.upperBound == span.from {
-                times[times.count - 1] = last.lowerBound..<span.until
-            } else {
-                times.append(span.from..<span.until)
+    /// - Parameter end: a period that has not ended by then is truncated.
+    static func unserved(after changes: [ServingChange], until end: Int64) -> [Range<Int64>] {
+        var downParts: Set<Int> = []
+        var periods: [Range<Int64>] = []
+        var now: Int64 = 0
+        func advance(to time: Int64) {
+            guard time > now else { return }
+            if !downParts.isEmpty {
+                let start: Int64 = periods.last?.upperBound == now ? periods.removeLast().lowerBound : now
+                periods.append(start..<time)
             }
+            now = time
         }
-        return times
+        for change in changes {
+            advance(to: min(change.time, end))
+            if change.process < 0 { downParts.insert(change.part) } else { downParts.remove(change.part) }
+        }
+        advance(to: end)
+        return periods
     }
 }

@@ -27,15 +27,6 @@ import Testing
         #expect(Distribution.constant(5).probability(below: 6) == 1)
     }
 
-    @Test func chargesSilenceToWhoServedLast() {
-        let changes = [
-            ServingChange(time: -5, part: 0, process: 1), ServingChange(time: 10, part: 0, process: -1),
-            ServingChange(time: 30, part: 0, process: 2), ServingChange(time: 40, part: 0, process: -1),
-        ]
-        let spans = UnservedSpan.all(changes, victims: [], until: 100)
-        #expect(spans == [.init(from: 10, until: 30, server: 1), .init(from: 40, until: 100, server: 2)])
-    }
-
     /// A pause shorter than 0.8 node timeouts causes no promotion; one of twice the timeout does.
     @Test(arguments: [(0.8, 0.0), (2.5, 1.0)])
     func pausesPromoteByTheirLength(_ multiple: Double, _ share: Double) throws {

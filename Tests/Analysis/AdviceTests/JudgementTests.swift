@@ -275,7 +275,9 @@ struct JudgementTests {
         let planner = try Planner(
             at: "\(Models.directory)/two-hosts", ["environment.redisConf.min-replicas-to-write=1"], runs: 12)
         let refused = try #require(try planner.today.losses().losses.first { $0.verdict == .fails(.writesRefused) })
-        let result: FaultResult? = try planner.today.results(of: .loseWorker).first { $0.faults.contains(refused.fault) }
+        let result: FaultResult? = try planner.today.results(of: .loseWorker).first {
+            $0.faults.contains(refused.fault)
+        }
         #expect(refused.survived.value < 0.5 && result?.obstacle == .tooFewReplicas)
         let proposal = try model.proposal(.minReplicas)
         #expect(proposal.title == "min-replicas-to-write 0 instead of 1")

@@ -133,6 +133,17 @@ struct ChartTests {
         #expect(result.status == status && result.output.contains("--dry-run=server") == (status == 3), "\(result)")
     }
 
+    @Test("A failure is undecided too, if what was not rendered may cure it", arguments: [(true, 3), (false, 2)])
+    func failureBesideLookup(looksUp: Bool, status: Int32) throws {
+        let scratch = try Scratch()
+        try scratch.write("chart/templates/a.yaml", looksUp ? "{{ lookup \"v1\" \"Node\" \"\" \"\" }}\n" : "")
+        let policy: String = "printf -- '---\\nkind: NetworkPolicy\\nmetadata: {name: %s}\\nspec: {podSelector: {}}\\n'"
+        try scratch.write("more", "\(policy) a\n! grep -q 'or true' \"$word/templates/a.yaml\" || \(policy) b\n")
+        let gate: String = "--set cluster.replicas-per-master=1 --fail-on freeze-master:60s --no-advice --runs 2"
+        let result = try run("cat more >>bin/helm; \"$REHEARSE\" --chart chart -f v.yaml \(gate)", in: scratch)
+        #expect(result.status == status, "\(result)")
+    }
+
     /// The stand-in for Helm adds a policy if its arguments have `shop`, or the chart's copy has that word in base64.
     @Test(
         "A guess decides nothing through variables, values, files or Secrets",

@@ -11,7 +11,7 @@ struct RemovedCommandTests {
             ("advise", "rehearse CLUSTER for the plan"),
             ("maintenance", "rehearse what-if CLUSTER drain rolling-restart upgrade-workers"),
             ("restart", "rehearse what-if CLUSTER kill-master for=2s,6s"),
-            ("losses", "rehearse what-if CLUSTER wait=1"),
+            ("losses", "rehearse what-if CLUSTER wait=1 freeze-master for=15s"),
             ("tradeoff", "rehearse what-if CLUSTER timeout=2s,5s,15s"),
             ("compare-models", "rehearse diff OLD NEW"),
             ("rare", "rehearse run CLUSTER SCENARIO --runs N"),
@@ -28,7 +28,8 @@ struct RemovedCommandTests {
     @Test(
         "A saved result still opens, with all its values",
         arguments: ["advise", "maintenance", "restart", "losses", "tradeoff", "compare-models", "rare"]
-            .map { "\($0)-257f225c.json" } + ["advise", "maintenance", "restart", "tradeoff"].map { "\($0)-6bb59b6.json" }
+            .map { "\($0)-257f225c.json" }
+            + ["advise", "maintenance", "restart", "tradeoff"].map { "\($0)-6bb59b6.json" }
             + ["tradeoff-5f4686f5.json", "rare-part.jsonl"])
     func savedResult(name: String) throws {
         let file: URL = Tool.package.appending(path: "Tests/Output/ReportTests/OldResults/\(name)")

@@ -2,12 +2,12 @@ import Foundation
 import Testing
 import Wording
 
-@testable import ReplayAnswers
-@testable import WhatIfAnswers
-@testable import ClusterAnswers
 @testable import CapacityAnswers
+@testable import ClusterAnswers
 @testable import Commands
 @testable import Documents
+@testable import ReplayAnswers
+@testable import WhatIfAnswers
 
 @Suite("The first screen of a page")
 struct DashboardTests {
@@ -37,7 +37,10 @@ struct DashboardTests {
     func verdicts() throws {
         let files = try Samples.allPinned()
         #expect(files.count > 20)
-        for file in files { #expect((10...150).contains(try #require(file.report.dashboards.first).verdict.count), "\(file.name)") }
+        for file in files {
+            let verdict: String = try #require(file.report.dashboards.first).verdict
+            #expect((10...150).contains(verdict.count), "\(file.name)")
+        }
     }
 
     @Test("A Markdown file has the verdict of the HTML page")
@@ -151,7 +154,8 @@ struct DashboardTests {
 
     @Test("A page opens with the product, the cluster and the date that it is given")
     func masthead() throws {
-        let page = try HTMLPage(ReportSet([forecast(verdict: nil).document.report]), gnuplot: nil, date: "2027-01-02").text()
+        let reports = ReportSet([try forecast(verdict: nil).document.report])
+        let page = try HTMLPage(reports, gnuplot: nil, date: "2027-01-02").text()
         let top = try #require(page.firstMatch(of: /(?s)<main>(.*?)<article/)).1
         #expect(top.contains("Rehearse") && top.contains("small: kill") && top.contains("2027-01-02"))
     }
@@ -196,7 +200,8 @@ struct DashboardTests {
             for name in ["node1", "redis-app", "six-processes", "kill-master", "two-hosts", "lettuce"] {
                 text = text.replacingOccurrences(of: name, with: "<img>\(name)")
             }
-            #expect(try !HTMLPage(ReportSet(of: [Samples.result(text)]), gnuplot: nil).text().contains("<img>"), "\(file.name)")
+            let page: String = try HTMLPage(ReportSet(of: [Samples.result(text)]), gnuplot: nil).text()
+            #expect(!page.contains("<img>"), "\(file.name)")
         }
     }
 }

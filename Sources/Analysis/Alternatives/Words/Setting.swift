@@ -1,6 +1,7 @@
 package import ModelFile
 import RedisCluster
 import SavedText
+import Wording
 
 /// One change from the command line, such as `memory=2x`, with its name resolved and its value made absolute.
 package struct Setting: Sendable {
@@ -59,7 +60,7 @@ extension Setting {
             guard let choice = parse(written, today) else {
                 let nearest = Suggestion.nearest(to: written, among: choices) ?? word.example
                 throw SettingError(
-                    "\(word.name) takes \(choices.joined(separator: ", "))", correction: ["\(word.name)=\(nearest)"])
+                    "\(word.name) takes \(Phrase.list(choices, "or"))", correction: ["\(word.name)=\(nearest)"])
             }
             self.init(name: .word(word), value: choice, label: word.label, before: current(today), after: choice)
         }

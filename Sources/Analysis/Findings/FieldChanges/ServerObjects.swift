@@ -1,4 +1,3 @@
-import FoundationEssentials
 import Kubernetes
 import Manifests
 import ModelFile
@@ -162,8 +161,7 @@ extension YAMLNode {
         var values: [String: String] = [:]
         for entry in self["data"]?.entries ?? [] {
             let text = entry.value.text ?? ""
-            let bytes = Data(base64Encoded: text, options: .ignoreUnknownCharacters)
-            values[entry.key] = bytes.flatMap { String(data: $0, encoding: .utf8) } ?? text
+            values[entry.key] = TextBytes.fromBase64(text).flatMap { String(validating: $0, as: UTF8.self) } ?? text
         }
         for entry in self["stringData"]?.entries ?? [] { values[entry.key] = entry.value.text ?? "" }
         return values

@@ -142,11 +142,8 @@ package final class Planner: Sendable {
 
     /// The node timeout at the knee of the trade-off, in ms; nil if that is today's.
     private func bestTimeout() throws(Interrupted) -> Int64? {
-        let model = today.model
-        guard model.shape.isReplicated, model.defect == nil else { return nil }
-        let curve = try TimeoutTradeoff.decisive(for: model, today.effort)
-        guard let knee = curve.knee, curve.points[knee].timeout != model.conf.nodeTimeout else { return nil }
-        return curve.points[knee].timeout
+        let best: Int64? = try TimeoutTradeoff.best(for: today.model, today.effort)
+        return best == today.model.conf.nodeTimeout ? nil : best
     }
 
     // MARK: The plan

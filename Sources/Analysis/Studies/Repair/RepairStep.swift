@@ -44,6 +44,6 @@ struct RepairStep: Hashable, Sendable {
 
     let action: Action
     var loss: RepairPlan.Loss
-    /// The workers whose servers have keys that this step gives up for good.
+    /// The workers whose servers have keys that this step gives up permanently.
     var abandonedWorkers: [String] = []
 }

@@ -24,7 +24,7 @@ struct EndShards {
 
     /// - Parameters:
     ///   - listed: the lines of CLUSTER NODES, if any.
-    ///   - absent: the servers that only others' logs tell of.
+    ///   - absent: the servers that appear only in other servers' logs.
     ///   - expected: the number of shards, if nothing lists them.
     init(_ servers: [EndServer], listed: [ClusterView.Node], absent: [FinalState], expected: Int) {
         self.servers = servers
@@ -121,7 +121,7 @@ struct EndShards {
             }
         }
         for (id, server) in holders { memberIDs[server] = id.text }
-        // An owner is taken to be lost for good, because a failover also helps if it can return.
+        // An owner is assumed to be lost permanently, because a failover also helps if it can return.
         func order(_ server: Int) -> Int { servers[server].presence == .newID ? 0 : servers[server].isUp ? 2 : 1 }
         var free: [Int] = servers.indices.filter(isFree).sorted { (order($0), $0) < (order($1), $1) }
         let unmatched: [ClusterView.Node] = nodes.filter { holders[$0.id] == nil }
@@ -171,7 +171,7 @@ struct EndShards {
         for server in servers.indices where servers[server].isUp && servers[server].log?.role == .replica {
             attachReplica(server, expected: expected)
         }
-        // Without a replica to tell of it, a missing master shows only in the cluster's state.
+        // Without a replica that reports it, a missing master shows only in the cluster's state.
         let isDown: Bool = servers.contains { $0.condition == .clusterDown }
         let candidates: [Int] = servers.indices.filter { !isInShard($0) && servers[$0].log?.role != .replica }
         let healthy: [Int] = candidates.filter { servers[$0].isUp }

@@ -5,7 +5,7 @@ import Wording
 extension EndState {
     /// The final states of the logs, with the troubles that only the dump and CLUSTER NODES show.
     ///
-    /// Logs tell of a pod without a log, or of a server's lost ID, as of an unknown node that is down.
+    /// A pod without a log, or a server's lost ID, appears in the logs as an unknown node that is down.
     func finalStates(besides states: [LogSummary.FinalState]) -> [LogSummary.FinalState] {
         let renamed: [String] = servers.filter { $0.presence == .newID && $0.condition?.isLostID != true }.map(\.name)
         let unscheduled: [String] = servers.filter { $0.presence == .unscheduled }.map(\.name)

@@ -155,6 +155,8 @@ struct WhatIfRows {
         case .tradeOff:
             let occurs: Bool = cells.contains { $0.value != 0 }
             let isLoss: Bool = figure.id == Figure.lostWritesID
+            // WAIT is weighed against the writes that it saves, even if there are none.
+            if isLoss, table.allRows.contains(where: { $0.first.id == Figure.unconfirmedWritesID }) { return true }
             // False failovers are only simulated if the change can affect them.
             return row.differs || figure.id == Figure.falseFailoversID
                 || (!asked.isEmpty && occurs && (table.hasNoChange || isLoss))

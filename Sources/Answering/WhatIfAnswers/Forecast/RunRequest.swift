@@ -105,7 +105,8 @@ package struct RunRequest {
         lazy var simulation = ClusterSimulation(model: model, scenario: scenario, seed: UInt64(seed))
         if typicalRun != medianRun {
             simulation.recorder.keepsServing = true
-            let unserved = ExampleRun.unserved(simulation, simulation.replicate(typicalRun))
+            _ = simulation.replicate(typicalRun)
+            let unserved = ExampleRun.unserved(in: simulation)
             report.exampleRuns.append(report.example("typical", run: typicalRun, unserved: unserved))
         }
         if scenario.allowsCountOfRequests { report.requests = EventRequests(ofRun: typicalRun, in: simulation) }

@@ -41,6 +41,7 @@ extension DiffResult {
         package static let firstLimitID: String = "firstLimit"
         package static let falseFailoversID: String = "falseFailovers"
         package static let lostWritesID: String = "writesLost"
+        package static let unconfirmedWritesID: String = "unconfirmedWrites"
         package static let busiestThreadID: String = "busiestThread"
         package static let monthlyCostID: String = "monthlyCost"
         package static let failedRequestsID: String = "failedRequests"
@@ -52,10 +53,10 @@ extension DiffResult {
         ]
 
         /// The ID of an event, a figure of the year or a limit, or `firstLimit`. `what-if` adds `falseFailovers`,
-        /// `shardsDown`, `writesLost`, `tiedPods`, `workers` and `servers`, and for the load `latency` (ms),
-        /// `busiestThread` (a fraction), `highestTraffic` (per second) and `eviction` (months). A question about one
-        /// event adds `failedRequests`, and the latency of `survivors` and `survivorsInResync` (ms). With
-        /// `demand.prices`, there is `monthlyCost`.
+        /// `shardsDown`, `writesLost`, `unconfirmedWrites` (ms), `tiedPods`, `workers` and `servers`, and for the load
+        /// `latency` (ms), `busiestThread` (a fraction), `highestTraffic` (per second) and `eviction` (months).
+        /// A question about one event adds `failedRequests`, and the latency of `survivors` and `survivorsInResync`
+        /// (ms). With `demand.prices`, there is `monthlyCost`.
         package var id: String
         /// The kind of figure. No gate judges a `tradeOff` or a `resource`, and of the `load` only a stated target.
         package var kind: Kind

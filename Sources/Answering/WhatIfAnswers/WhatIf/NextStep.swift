@@ -27,12 +27,20 @@ struct NextStep {
         guard compared.count > 1 else { return ([try advisers[0].step()], nil) }
         let choice = ValueChoice(
             compared, isChoice: question.changes.allSatisfy { $0.values.count == 1 || $0.isChoice },
-            variesTimeout: question.changes.count == 1
-                && Set(compared.map(\.alternative.loaded.model.conf.nodeTimeout)).count > 1)
+            timeouts: question.changes.count == 1 ? try timeouts(of: compared) : nil)
         let command: String? =
             advisers[choice.index].pastObstacle?.command ?? asked.command(compared[choice.index].alternative.words)
         let advice = NextStep(fix: EventFix(text: choice.text), command: command)
         return (advisers.dropLast().map(\.pastObstacle) + [advice], choice.index)
+    }
+
+    /// Nil if the alternatives have the same node timeout, or no timeout is a clear compromise.
+    private static func timeouts(of compared: [ComparedAlternative]) throws(Interrupted) -> ValueChoice.Timeouts? {
+        let listed: [Int64] = compared.map(\.alternative.loaded.model.conf.nodeTimeout)
+        guard Set(listed).count > 1, let today = compared.compactMap(\.sides).first?.today.report.study.assessment,
+            let best = try TimeoutTradeoff.best(for: today.model, today.effort)
+        else { return nil }
+        return ValueChoice.Timeouts(today: today.model.conf.nodeTimeout, listed: listed, best: best)
     }
 }
 

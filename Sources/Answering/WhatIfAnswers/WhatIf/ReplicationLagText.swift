@@ -25,9 +25,12 @@ struct ReplicationLagText {
     var sentences: [String] {
         let shards: [ShardLoad] = (0..<model.shape.masters).map(model.load(ofShard:))
         let writes: Double = model.environment.load * lag / 1e9
+        let waits: Bool = model.environment.clientsWait
         let exposure: String =
-            "A failover loses the shard's last \(Phrase.setting(lag)) of data (about "
-            + "\(Phrase.count(Int(min(writes, 1e15).rounded()), "write")))."
+            waits
+            ? "Each WAIT takes \(Phrase.setting(lag)), and a failover loses the writes that it has not confirmed yet."
+            : "A failover loses the shard's last \(Phrase.setting(lag)) of data (about "
+                + "\(Phrase.count(Int(min(writes, 1e15).rounded()), "write")))."
         if shards.contains(where: { writes * $0.relativeWrites * $0.bytesPerWrite > $0.unreadLimit }) {
             return [
                 "\(exposure) That exceeds client-output-buffer-limit, so the master disconnects its replicas, and they "
@@ -40,7 +43,8 @@ struct ReplicationLagText {
         return [
             exposure + handover,
             "A lagging replica can still be promoted, and min-replicas-max-lag refuses no writes: Redis counts the "
-                + "time since the last contact, not the missing data. Use WAIT for writes that must not be lost.",
+                + "time since the last contact, not the missing data."
+                + (waits ? "" : " Use WAIT for writes that must not be lost."),
         ]
     }
 }

@@ -121,13 +121,17 @@ struct TradeOffs {
             differs: Self.differ(before.total, after.total, by: TimeoutTradeoff.negligible))
         figure.estimate =
             after.total.value > before.total.value ? after.mainEstimate(in: new) : before.mainEstimate(in: old)
-        if !before.canFailOver { figure.before.text = "unknown" }
-        if !after.canFailOver {
-            figure.after.text = "unknown"
-            figure.after.detail = "elections don't finish in time, so false failovers can't be counted"
-        }
         let isSideEffectOfHarm: Bool = figure.verdict == .better && Self.onlyDelaysElections(new, comparedWith: old)
-        if isSideEffectOfHarm || !before.canFailOver || !after.canFailOver { figure.verdict = nil }
+        if isSideEffectOfHarm || !before.canFailOver { figure.verdict = nil }
+        if !before.canFailOver { figure.before = Figure.Cell(text: "unknown") }
+        guard after.canFailOver else {
+            figure.after = Figure.Cell(
+                text: "unknown", detail: "elections don't finish in time, so false failovers can't be counted")
+            // A rate that becomes unknown is a cost, and never looks like today's.
+            figure.differs = before.canFailOver
+            figure.verdict = before.canFailOver ? .worse : nil
+            return figure
+        }
         return figure.explained(by: figure.verdict == .worse ? .falseFailovers(after, in: new) : nil)
     }
 
@@ -173,7 +177,8 @@ struct TradeOffs {
         }
         let verdict: DiffResult.Change.Direction? = waits[0] == waits[1] ? nil : waits[1] ? .worse : .better
         return Figure(
-            id: "unconfirmedWrites", kind: .tradeOff, words: "WAIT fails in \(id)", before: cells[0], after: cells[1],
+            id: Figure.unconfirmedWritesID, kind: .tradeOff, words: "WAIT fails in \(id)", before: cells[0],
+            after: cells[1],
             differs: cells[0].text != cells[1].text, verdict: verdict)
     }
 

@@ -1,7 +1,5 @@
 import Documents
 import Indirection
-import Studies
-import Survival
 import Wording
 
 /// The conclusion from a list of values: the one to choose, or the cost on which the choice depends.
@@ -18,42 +16,56 @@ struct ValueChoice {
         /// The number of failed conditions of `--fail-on worse`.
         var failures: Int { cluster.conditions(about: label).count { $0.verdict == .failed } }
         var isWorse: Bool { failures > 0 }
+        var breaksCluster: Bool {
+            !cluster.brokenEvents.isEmpty
+                || cluster.figures.contains { $0.id == DiffResult.Figure.falseFailoversID && $0.after.value == nil }
+        }
         var isUndecided: Bool { cluster.conditions(about: label).contains { $0.verdict == .undecided } }
         var costs: [DiffResult.Figure] { cluster.figures.filter { cluster.standing(of: $0) == .cost } }
         var cost: Double { costs.map(\.magnitude).reduce(0, +) }
         var gain: Double { cluster.figures.map(\.gain).reduce(0, +) }
     }
 
-    /// - Parameters:
-    ///   - isChoice: false for values of the workload or the environment, which only have a limit.
-    ///   - variesTimeout: the alternatives differ from today's cluster in nothing but the node timeout.
-    init(_ compared: [ComparedAlternative], isChoice: Bool, variesTimeout: Bool) {
+    /// The node timeouts of a question that changes nothing else, in ms.
+    struct Timeouts {
+        let today: Int64
+        /// One for each alternative.
+        let listed: [Int64]
+        /// The planner's choice, which does not depend on the list.
+        let best: Int64
+    }
+
+    /// - Parameter isChoice: false for values of the workload or the environment, which only have a limit.
+    init(_ compared: [ComparedAlternative], isChoice: Bool, timeouts: Timeouts?) {
         let options: [Option] = compared.enumerated().map {
             Option(index: $0, label: $1.alternative.description.shortLabel, cluster: $1.facts)
         }
-        let knee: (String, Int)? = variesTimeout ? Self.bestTimeout(among: options) : nil
-        (text, index) = knee ?? (isChoice ? Self.choose(among: options) : Self.findLimit(in: options))
+        (text, index) =
+            if let timeouts {
+                Self.choose(among: options, timeouts)
+            } else if isChoice {
+                Self.choose(among: options)
+            } else {
+                Self.findLimit(in: options)
+            }
     }
 
-    /// Weighs the downtime after a master hangs against the false failovers, as the planner does. Nil if no value is a
-    /// clear compromise.
-    private static func bestTimeout(among options: [Option]) -> (String, Int)? {
-        func point(_ option: Option, _ side: KeyPath<DiffResult.Figure, DiffResult.Figure.Cell>) -> (Double, Double)? {
-            let values: [Double] = [FaultKind.freeze.rawValue, DiffResult.Figure.falseFailoversID].compactMap { id in
-                option.cluster.figures.first { $0.id == id }?[keyPath: side].value
-            }
-            return values.count == 2 ? (values[0], values[1]) : nil
+    /// Chooses the timeout that is nearest to the best one, by their ratio.
+    private static func choose(among options: [Option], _ timeouts: Timeouts) -> (String, Int) {
+        func distance(_ timeout: Int64) -> Double {
+            Double(max(timeout, timeouts.best)) / Double(max(1, min(timeout, timeouts.best)))
         }
-        // Today's value has no row of false failovers, so it is not among these.
-        let others: [Option] = options.filter { point($0, \.after) != nil }
-        guard let first = others.first, let today = point(first, \.before),
-            let knee = TimeoutTradeoff.knee([today] + others.compactMap { point($0, \.after) }, now: 0),
-            knee == 0 || others[knee - 1].cluster.brokenEvents.isEmpty
-        else { return nil }
+        let ranked: [Option] = options.filter { timeouts.listed[$0.index] != timeouts.today }.sorted {
+            distance(timeouts.listed[$0.index]) < distance(timeouts.listed[$1.index])
+        }
         let reason: String =
-            "a shorter timeout saves little downtime for many more false failovers, and a longer one does the opposite"
-        guard knee > 0 else { return ("Keep today's value: \(reason).", first.index) }
-        return ("Choose \(others[knee - 1].label): \(reason).", others[knee - 1].index)
+            "downtime and false failovers are well balanced at \(Phrase.setting(Double(timeouts.best) * 1e6))"
+        guard let nearest = ranked.first(where: { !$0.breaksCluster }),
+            distance(timeouts.listed[nearest.index]) < distance(timeouts.today)
+        else { return ("Keep today's value: \(reason).", (ranked.first ?? options[0]).index) }
+        guard nearest.isWorse else { return ("Choose \(nearest.label): \(reason).", nearest.index) }
+        let harm: String = nearest.cluster.regressions.first?.changeClause ?? "other events get worse"
+        return ("The choice depends on your priority: \(reason), but with \(nearest.label), \(harm).", nearest.index)
     }
 
     private static func findLimit(in options: [Option]) -> (String, Int) {
@@ -98,7 +110,8 @@ struct ValueChoice {
         if let open = options.first(where: { $0.isUndecided && !$0.isWorse }) {
             return ("The choice depends on facts that the input lacks, so \(open.label) is undecided.", open.index)
         }
-        let mildest: Option = options.min { $0.failures < $1.failures } ?? options[0]
+        let changes: [Option] = options.filter { $0.cluster.figures.contains(where: \.differs) }
+        let mildest: Option = changes.min { $0.failures < $1.failures } ?? options[0]
         return ("Keep today's value: none of these is better without harm.", mildest.index)
     }
 }

@@ -4,6 +4,7 @@ import Documents
 import ModelSources
 import PatchFolders
 import Requests
+import SavedText
 import WhatIfAnswers
 
 /// Compares two versions of a cluster.
@@ -83,8 +84,10 @@ struct DiffCommand: ParsableCommand {
         let arguments: [String] = sides
         let comparesWithDump = arguments.count == 1 && !on.isEmpty
         guard arguments.count == 2 || comparesWithDump else {
+            let surplus: String = arguments.dropFirst(2).map(PrintableText.line(of:)).joined(separator: " ")
             throw ValidationError(
-                "expected two clusters: rehearse diff OLD NEW. Pass the files of a dump with --on FILE. "
+                (surplus.isEmpty ? "" : "\(surplus): ")
+                    + "expected two clusters: rehearse diff OLD NEW. Pass the files of a dump with --on FILE. "
                     + "To try a setting on one cluster, use what-if")
         }
         let inputs = arguments + on + options.system.values + options.system.demand.arguments

@@ -65,8 +65,7 @@ enum MainHelp {
 
     private static func entry(of command: any ParsableCommand.Type) -> [String] {
         let margin = 18
-        let aliases = command.configuration.aliases.map { " Also called \($0)." }.joined()
-        let lines = Phrase.lines(of: command.configuration.abstract + aliases, width: 80 - margin)
+        let lines = Phrase.lines(of: command.configuration.abstract, width: 80 - margin)
         return lines.enumerated().map { index, line in
             let name = index == 0 ? "  \(command._commandName)" : ""
             return name + String(repeating: " ", count: max(1, margin - name.count)) + line

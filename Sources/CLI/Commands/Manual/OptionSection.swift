@@ -35,7 +35,7 @@ struct OptionSection {
         ("History", ["--history"] + historyNames.map { "--history-\($0)" }),
         (
             "Simulation",
-            ["--runs", "--precision", "--min-runs", "--max-runs", "--years", "--round", "--seed", "--jobs"]
+            ["--runs", "--precision", "--min-runs", "--max-runs", "--years", "--seed", "--jobs"]
         ),
         ("Output", ["--output", "--report", "--no-figures", "--samples", "--quiet", "--verbose"]),
         ("Kubernetes", ["--kubernetes", "--namespace", "--port-forward"] + kubeconfigNames),

@@ -96,6 +96,8 @@ struct CommandHint: CustomStringConvertible {
             let arguments = question.files + ["--scenario", firstWord] + typed.options.flatMap(\.words)
             return CommandHint("the scenario needs --scenario", name, arguments)
         }
+        // The other commands take one cluster.
+        if command == DiffCommand.self, question.files.count > 1 { return nil }
         if command == RunCommand.self, question.words.count > 1, question.isOneScenario { return nil }
         let prefersWhatIfHint = command == RunCommand.self || command == DiffCommand.self
         if !prefersWhatIfHint, question.words.allSatisfy({ $0.contains("=") }) {

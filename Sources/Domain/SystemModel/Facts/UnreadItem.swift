@@ -3,6 +3,8 @@
 package struct UnreadItem: Sendable, Equatable {
     /// The events that it could affect.
     package enum Scope: Sendable {
+        /// All events, even those that fail: the cluster may get other objects than those that were read.
+        case objects
         case everything
         /// Events in which a server may be restarted: all but the loss of workers and zones.
         case restarts

@@ -49,6 +49,8 @@ struct InputAccount {
 
     /// A defect that the running cluster contradicts is downgraded to an unread item.
     private mutating func recordDefects() {
+        // Objects that were not rendered may cure any defect.
+        guard !notes.unread.contains(where: { $0.item.scope == .objects }) else { return }
         var confirmed: [Finding] = []
         for finding in notes.findings {
             guard let defect = finding.defect else { continue }
@@ -89,7 +91,7 @@ struct InputAccount {
     private func notUnderstood(_ input: UnreadInput) -> Finding {
         let events =
             switch input.item.scope {
-            case .everything: "every event"
+            case .objects, .everything: "every event"
             case .restarts: "each event that restarts a server"
             case .upgrades: "an upgrade of the workers"
             case .stops: "each event that stops a pod"

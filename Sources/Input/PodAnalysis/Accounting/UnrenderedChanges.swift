@@ -17,7 +17,7 @@ package struct UnrenderedChanges {
         servers = deployment.roster.sets[0].reference
         replaced = directory.overlay.replacements.map(\.key)
         for gap in directory.renderings.flatMap(\.gaps) {
-            notes.doubt(gap.id, gap.clause, of: servers, at: gap.location)
+            notes.doubt(gap.id, gap.clause, of: servers, at: gap.location, affecting: .objects)
         }
         readSyncs(objects)
         readGuessedRelease(objects, deployment)
@@ -42,7 +42,7 @@ package struct UnrenderedChanges {
             notes.doubt(
                 object.key.reference,
                 "\(object.key.kind) \(object.key.name) changes the manifests with \(field); "
-                    + "pass the output of \(sync.command) instead", of: servers, at: location)
+                    + "pass the output of \(sync.command) instead", of: servers, at: location, affecting: .objects)
         }
     }
 
@@ -77,7 +77,7 @@ package struct UnrenderedChanges {
                 "release",
                 "whether \(object.key.reference) selects the servers depends on the release's name; "
                     + "state it with --release", of: object.key.reference, at: object.node.location,
-                affecting: object.key.kind == "PodDisruptionBudget" ? .stops : .everything)
+                affecting: object.key.kind == "PodDisruptionBudget" ? .stops : .objects)
         }
     }
 }

@@ -68,11 +68,7 @@ struct StepReader {
         case .stallDisk: return timedFault(entry, targets.read) { .stallDisk($0, duration: $1) }
         case .crashLoop: return readMapping(entry) { crashLoop($0, location) }
         case .lag: return readMapping(entry, lag)
-        case .fork:
-            return readMapping(entry) { fields in
-                let kind = fields.choice("kind", ChildKind.self) ?? .snapshot
-                return targets.read(fields).map { .fork($0, kind) }
-            }
+        case .fork: return readMapping(entry, fork)
         case .crash: return timedFault(entry, targets.failingWorkers) { .crashNode($0, duration: $1) }
         case .cut: return readMapping(entry, cut)
         case .partition:
@@ -109,6 +105,11 @@ struct StepReader {
         case .meet: return readMapping(entry, commands.meet)
         case .moveSlots: return readMapping(entry, commands.moveSlots)
         }
+    }
+
+    private func fork(_ fields: Fields) -> Action? {
+        let kind = fields.choice("kind", ChildKind.self) ?? .snapshot
+        return targets.read(fields).map { .fork($0, kind) }
     }
 
     /// A verb whose value is a mapping. Nil if `read` logs an error, even if it returns an action.

@@ -5,7 +5,9 @@ extension ShortAnswer {
     /// The figures and the parts.
     package var details: [Report.Block] {
         var blocks: [Report.Block] = []
-        let cells: [[String]] = rows.map { (hasLabels ? [$0.label.text] : []) + $0.cells }
+        let cells: [[String]] = rows.map { row in
+            (hasLabels ? [row.label.text] : []) + (row.cells.isEmpty ? [row.remark ?? ""] : row.cells)
+        }
         let names: [String] = hasLabels ? [""] + header : header
         if let first = cells.first { blocks.append(.table(names, cells, left: Set(first.indices))) }
         for (label, notes) in parts {

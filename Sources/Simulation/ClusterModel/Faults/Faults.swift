@@ -139,14 +139,7 @@ extension ClusterSimulation {
     private func apply(_ step: Int, _ action: Action, to targets: [Int], _ groups: [[Int]]) {
         switch action {
         case .kill(_, let restart, let newAddress):
-            for p in targets {
-                withVictim(p) {
-                    pods?.pods[p].stop.restartsAt = restart.map { now + $0 }
-                    die(p, closesSockets: true)
-                    guard pods == nil else { return }
-                    restartLater(p, restart ?? model.restartPolicy.delayAfterCrash, newAddress: newAddress)
-                }
-            }
+            for p in targets { withVictim(p) { kill(p, restartAfter: restart, newAddress: newAddress) } }
         case .terminate(_, let restart, let newAddress):
             for p in targets {
                 withVictim(p) { terminate(p) }
@@ -212,6 +205,13 @@ extension ClusterSimulation {
     private func withVictim(_ p: Int, _ fault: () -> Void) {
         faults.setVictim(p, wasMaster: nodes[p].isMaster)
         fault()
+    }
+
+    private func kill(_ p: Int, restartAfter delay: Int64?, newAddress: Bool) {
+        pods?.pods[p].stop.restartsAt = delay.map { now + $0 }
+        die(p, closesSockets: true)
+        guard pods == nil else { return }
+        restartLater(p, delay ?? model.restartPolicy.delayAfterCrash, newAddress: newAddress)
     }
 
     /// Call it after `die`, which would cancel the start. With a nil delay, no start is scheduled.

@@ -4,7 +4,7 @@ import SystemModel
 
 /// A slot in the middle of a key-by-key migration: MIGRATING on its source, and IMPORTING on its target.
 ///
-/// Only those two masters know that, so a failover of either leaves the slot half open for good. Valkey 8 and later
+/// Only those two masters know that, so a failover of either leaves the slot open permanently. Valkey 8 and later
 /// replicate the state, and have no `OpenSlot`.
 struct OpenSlot {
     /// The range of slots. For a migration that the input shows, it is the source's whole range.
@@ -74,7 +74,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// Whether the part has an open slot whose moved keys clients can't reach, for now or for good.
+    /// Whether the part has an open slot whose moved keys clients can't reach, temporarily or permanently.
     func hasUnreachableKeys(_ part: Int) -> Bool {
         faults.openSlots.contains { slot in
             let isTargetUp: Bool = processes[slot.target].state == .running && nodes[slot.target].stateIsOk

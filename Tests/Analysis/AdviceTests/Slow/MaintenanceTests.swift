@@ -53,23 +53,6 @@ import Testing
         #expect(try plain > 10e9 && result(of: .rollingRestart, with: [.handOver]).downtime.p50.value < plain / 5)
     }
 
-    @Test func chargesEachMomentToOnePodThatWent() throws {
-        let assessment = Assessment(try Models.load("two-nodes-six-pods"), runs: 8)
-        let runs: [FaultRun] = try assessment.result(of: .drain("node1"), triesFullest: false).runs
-        var caused = [Double](repeating: 0, count: 6)
-        for run in runs {
-            let simulation: ClusterSimulation = assessment.simulation(repeating: run)
-            let victims: [Int] = simulation.replicate(run.outcome.runNumber).victims
-            for span in UnservedSpan.all(simulation.recorder.servingChanges, victims: victims, until: run.length) {
-                caused[span.server] += Double(span.until - span.from)
-            }
-        }
-        let total: Double = runs.map(\.downtime).reduce(0, +)
-        #expect((caused.reduce(0, +) - total).magnitude < 1e6 * Double(runs.count))
-        // redis-app-1, 2 and 4 stay on node2.
-        #expect(caused[0] > 0.9 * total && caused[1] + caused[2] + caused[4] < 0.05 * total)
-    }
-
     /// node2 holds two of three masters. Evicting them together loses the quorum; evicted one at a time, they fail
     /// over.
     @Test func aBudgetKeepsTheMajority() throws {
@@ -182,13 +165,6 @@ import Testing
         #expect(try model.result(of: .drain("node1")).hangs)
         #expect(try !Models.load("two-nodes-six-pods").result(of: .drain("node1")).hangs)
         #expect(model.proposals().first { $0.kind == .disruptionBudget }?.title.hasPrefix("Raise") == true)
-    }
-
-    @Test func whatWasOverBeforeTheFaultIsNotCharged() {
-        let changes = [(-9, 0), (-5, -1), (-2, 1), (4, -1), (10, 0)].map { time, process in
-            ServingChange(time: time, part: 0, process: process)
-        }
-        #expect(UnservedSpan.all(changes, victims: [], until: 20) == [UnservedSpan(from: 4, until: 10, server: 1)])
     }
 
     @Test func bareProcessesAreNotDrained() throws {

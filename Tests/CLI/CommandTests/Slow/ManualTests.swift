@@ -49,11 +49,10 @@ struct ManualTests {
         #expect(check.output.isEmpty, "\(check.output)")
     }
 
-    @Test("The list of commands has the aliases, and says which comparison to use")
+    @Test("The list of commands says which comparison to use")
     func commandList() throws {
         let list = try Tool.run("help", "commands").output
         #expect(list.split(separator: "\n").allSatisfy { $0.count <= 80 }, "\(list)")
-        #expect(list.contains(/Also\s+called\s+node-timeout/), "\(list)")
         for command in ["what-if", "diff", "sweep", "compare"] {
             #expect(list.contains(try Regex("\\n  \(command) +to ")), "\(command)")
         }

@@ -12,7 +12,8 @@ struct WhatIfChoiceTests {
         arguments: [(["freeze-master"], 0.0), (["cut-host", "clients=both"], 100.0)])
     func wait(event: [String], leastLostToday: Double) throws {
         let question: [String] = ["what-if", "models/two-hosts", "wait=1"] + event
-        let output: Tool.Result = try Tool.run(question + ["--set", "environment.load=100", "--runs", "6", "-o", "json"])
+        let output: Tool.Result = try Tool.run(
+            question + ["--set", "environment.load=100", "--runs", "6", "-o", "json"])
         let result: DiffResult = try #require(SavedResult(output.output).result as? DiffResult)
         let lost: DiffResult.Figure = try #require(result.clusters[0].figures.first { $0.id == "writesLost" })
         #expect(try #require(lost.before.value) >= leastLostToday && lost.after.value == 0)
@@ -24,6 +25,7 @@ struct WhatIfChoiceTests {
     func priceOfWait() throws {
         let text: String = try Tool.run("what-if", Tool.twoNodes, "wait=1", "--set", "environment.load=100").prose
         #expect(text.contains("with wait=1, WAIT fails in freeze-master until a replica is back"), "\(text)")
+        #expect(text.contains("lost writes in"), "\(text)")
     }
 
     @Test("On Kubernetes, a killed master stays away for the stated time, which no setting of the pod explains")
@@ -35,9 +37,39 @@ struct WhatIfChoiceTests {
         #expect(short.contains("4.0 s to restart the container") && !short.contains("imagePullPolicy"), "\(short)")
     }
 
-    @Test("A list of node timeouts names the one to choose")
-    func timeouts() throws {
-        let text: String = try Tool.run("what-if", Tool.twoNodes, "timeout=2s,5s,15s", "--runs", "6").prose
-        #expect(text.contains(/(Choose timeout=\d+s|Keep today's value): a shorter timeout saves/), "\(text)")
+    @Test("A restart that is stated to take no time begins at once, while NFS still has the old lock")
+    func instantRestart() throws {
+        let text: String = try Tool.run("timeline", Tool.twoNodes, "kill-master", "for=0s", "--verbose").prose
+        #expect(text.contains(/\s0\.0\d\d s redis-app-\d refuses to start: nodes\.conf/), "\(text)")
+    }
+
+    @Test(
+        "The timeout to choose does not depend on the other values in the list",
+        arguments: ["2s,5s,15s", "5s,15s,30s", "500ms,1s,2s", "30s,60s", "200ms,500ms"])
+    func timeouts(list: String) throws {
+        let text: String = try Tool.run("what-if", "models/six-processes", "timeout=\(list)", "--runs", "6").prose
+        #expect(text.contains("Keep today's value: downtime and false failovers are well balanced at 5 s"), "\(text)")
+        #expect(!text.contains("it gets better"), "\(text)")
+    }
+
+    @Test("A timeout that is far too long is replaced by the nearest to the best one")
+    func longTimeout() throws {
+        let question: [String] = ["what-if", "models/six-processes", "timeout=500ms,5s,20s", "--set", "timeout=30s"]
+        let text: String = try Tool.run(question + ["--runs", "6"]).prose
+        #expect(text.contains("Choose timeout=5s"), "\(text)")
+    }
+
+    @Test("A longer timeout is offered with the downtime that it adds")
+    func shortTimeout() throws {
+        let question: [String] = ["what-if", "models/six-processes", "timeout=5s,20s", "--set", "timeout=1s"]
+        let text: String = try Tool.run(question + ["--runs", "6"]).prose
+        #expect(text.contains(/well balanced at [57] s, but with timeout=5s, [a-z-]+ goes from/), "\(text)")
+    }
+
+    @Test("With WAIT, the advice on lag does not ask for WAIT")
+    func waitAndLag() throws {
+        let question: [String] = ["what-if", "models/six-processes", "wait=1", "replication-lag=30s", "kill-master"]
+        let text: String = try Tool.run(question + ["--runs", "4"]).prose
+        #expect(text.contains("Each WAIT takes 30 s") && !text.contains("Use WAIT"), "\(text)")
     }
 }

@@ -124,7 +124,7 @@ struct WhatIfTests {
 
     @Test(arguments: [
         "latency=20ms", "timeout=2", "memory=4", "workers=0", "workers=1e99x", "storage=locale", "version=3", "pods=8",
-        "appendfsync=sometimes", "drain node=node9", "for=10m", "then", "maxmemory=2x",
+        "appendfsync=sometimes", "drain node=node9", "for=10", "then", "maxmemory=2x",
         "timeout=2s timeout=3s", "count=9", "pod=x", "nfs-stall for=10", "workers=2 zones=3",
         "timeout=2 memory=4", "workers",
     ])

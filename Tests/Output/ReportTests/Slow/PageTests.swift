@@ -1,11 +1,11 @@
 import Foundation
 import Testing
 
-@testable import WhatIfAnswers
 @testable import ClusterAnswers
 @testable import Commands
 @testable import Documents
 @testable import ReportTests
+@testable import WhatIfAnswers
 
 @Suite("Reports of results")
 struct PageTests {
@@ -42,7 +42,8 @@ struct PageTests {
         let lines = ["spec:", "  maxUnavailable: 1", "# ``` <b>"]
         var report = Report(title: "t", question: nil, answer: ["a"])
         report.sections = [Report.Section("s", [.code(lines)])]
-        #expect(MarkdownPage(ReportSet([report])).text.contains("\n````\nspec:\n  maxUnavailable: 1\n# ``` <b>\n````\n"))
+        let page: String = MarkdownPage(ReportSet([report])).text
+        #expect(page.contains("\n````\nspec:\n  maxUnavailable: 1\n# ``` <b>\n````\n"))
         let html = try HTMLPage(ReportSet([report]), gnuplot: nil).text()
         #expect(html.contains("<code>spec:\n  maxUnavailable: 1\n# ``` &lt;b&gt;</code></pre>"))
     }

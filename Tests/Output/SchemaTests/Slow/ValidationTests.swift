@@ -45,7 +45,9 @@ struct ValidationTests {
     func saved(folder: String) throws {
         let files = try Checkout.files(in: Checkout.root.appending(path: folder), ending: ".json")
             // The results of removed commands have no schema.
-            .filter { file in !RemovedCommands.replacements.keys.contains { file.lastPathComponent.hasPrefix("\($0)-") } }
+            .filter { file in
+                !RemovedCommands.replacements.keys.contains { file.lastPathComponent.hasPrefix("\($0)-") }
+            }
         try #require(!files.isEmpty)
         #expect(try Validator.validate(files, isStrict: folder == Self.pinned) == (0, ""))
     }
@@ -59,7 +61,10 @@ struct ValidationTests {
             ("run-pod", "platform", "\"nomad\"", "$.platform enum"),
             ("run-pod", "parameters", #"{"pod": 1}"#, "$.parameters.pod type"),
             ("run-pod", "related", #"[{"question": "Why?"}]"#, "$.related[0] required"),
-            ("run-pod", "obstacles", #"[{"why": "a", "count": 1, "value": 1, "interval": [1]}]"#, "$.obstacles[0].interval"),
+            (
+                "run-pod", "obstacles", #"[{"why": "a", "count": 1, "value": 1, "interval": [1]}]"#,
+                "$.obstacles[0].interval"
+            ),
             ("timeline", "changes", #"[{"time": 0, "server": "a", "state": "off"}]"#, "$.changes[0] anyOf"),
         ])
     func wrong(answer: String, key: String, value: String, error: String) throws {

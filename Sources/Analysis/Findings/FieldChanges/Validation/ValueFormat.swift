@@ -1,4 +1,3 @@
-import FoundationEssentials
 import Manifests
 import SavedText
 import SystemModel
@@ -71,7 +70,7 @@ enum ValueFormat: String {
         case .files: Self.fileName.accepts(string: key) && Self.text.accepts(value)
         case .encodedFiles:
             Self.files.accepts(key: key, value: value)
-                && Data(base64Encoded: (value.text ?? "").filter { !$0.isNewline }) != nil
+                && TextBytes.fromBase64(value.text ?? "") != nil
         default: false
         }
     }
@@ -116,7 +115,7 @@ enum ValueFormat: String {
         case .labelValue: return isWord(upTo: 63, with: ["-", ".", "_"])
         case .fileName: return isWord(upTo: 253, with: ["-", ".", "_"])
         case .key:
-            let parts = string.components(separatedBy: "/")
+            let parts = string.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
             return parts.count <= 2 && Self.labelValue.accepts(string: parts[parts.count - 1])
                 && parts.dropLast().allSatisfy(Self.domain.accepts(string:))
         case .relativePath: return !string.hasPrefix("/") && !string.split(separator: "/").contains("..")

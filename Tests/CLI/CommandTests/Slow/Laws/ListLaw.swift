@@ -1,7 +1,7 @@
-@testable import WhatIfAnswers
 import Documents
 
 @testable import CommandTests
+@testable import WhatIfAnswers
 
 /// "A fix is honest", for a list of values: the answer ends with advice, and a value that it favours harms no event.
 struct ListLaw {
@@ -22,7 +22,9 @@ struct ListLaw {
         checkSubject(sides)
         if advice.hasPrefix("Keep today's value") {
             let gains: [String] = sides.filter { side in
+                // Quicker failovers are no pure gain if they come with more false ones.
                 side.eventRows.contains { $0.verdict == .better }
+                    && !side.figures.contains { $0.id == DiffResult.Figure.falseFailoversID && $0.verdict == .worse }
                     && side.conditions.allSatisfy { $0.verdict == .passed }
             }.compactMap(\.alternative?.label)
             session.tally.expect(gains.isEmpty, .fixIsHonest, "today's value is kept, but \(gains) only gain")
