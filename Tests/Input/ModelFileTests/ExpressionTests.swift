@@ -228,6 +228,13 @@ struct ExperimentFileTests {
         #expect(!secret.isEmpty && !secret.contains { $0.contains("hunter2") })
     }
 
+    @Test("A model with empty metadata still has a name for its headlines")
+    func emptyMetadata() throws {
+        let scratch = try ScratchModel(at: ShippedModels.path("six-processes"))
+        try scratch.replace("  name: six-processes\n", by: "", in: "environment.yaml")
+        #expect(try scratch.read().model.name == "cluster")
+    }
+
     @Test("A result describes the files as they were read, even if they change afterwards")
     func inputsAsRead() throws {
         let scratch = try ScratchModel(at: ShippedModels.path("six-processes"))

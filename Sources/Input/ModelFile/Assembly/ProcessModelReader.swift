@@ -62,7 +62,7 @@ struct ProcessModelReader {
         // Servers on one host communicate over loopback.
         environment.setDelayedAcknowledgements(byDefault: true)
         var model = SystemModel(
-            name: file.name ?? "", engine: file.engine, conf: conf.conf, shape: shape,
+            name: file.name ?? "cluster", engine: file.engine, conf: conf.conf, shape: shape,
             deployment: .processes(deployment), environment: environment,
             initialState: file.initialState(shape, nodes: nil, observed: listing?.initialState))
         model.servers = servers
