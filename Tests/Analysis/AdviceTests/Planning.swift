@@ -1,7 +1,7 @@
-import Statistics
 import Assessment
 import ModelFile
 import ModelSources
+import Statistics
 import Survival
 import SystemModel
 import Testing

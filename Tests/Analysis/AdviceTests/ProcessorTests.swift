@@ -1,7 +1,7 @@
-import Survival
 import Assessment
 import DiscreteEvent
 import Statistics
+import Survival
 import SystemModel
 import Testing
 

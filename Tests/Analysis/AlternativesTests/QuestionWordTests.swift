@@ -1,6 +1,6 @@
 import Alternatives
-import Planning
 import ModelFile
+import Planning
 import RedisCluster
 import Requests
 import SystemModel

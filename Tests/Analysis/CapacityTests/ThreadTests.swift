@@ -4,8 +4,8 @@ import SystemModel
 import Testing
 
 @testable import Capacity
-@testable import Dataset
 @testable import Clients
+@testable import Dataset
 @testable import RedisText
 
 @Suite("The main thread is measured from INFO, and gets cheaper under load")

@@ -1,6 +1,6 @@
-import SavedText
 import LogIncidents
 import LogLines
+import SavedText
 import Testing
 
 private let first: String = "1:M 01 Jan 2027 12:00:01.000 # Cluster state changed: fail"

@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-@testable import ClusterAnswers
 @testable import CapacityAnswers
+@testable import ClusterAnswers
 @testable import Documents
 
 @Suite("The top of a capacity page")

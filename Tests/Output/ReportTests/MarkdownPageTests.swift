@@ -1,9 +1,9 @@
-@testable import WhatIfAnswers
 import Foundation
 import Testing
 
 @testable import Commands
 @testable import Documents
+@testable import WhatIfAnswers
 
 @Suite("Reports in Markdown")
 struct MarkdownPageTests {

@@ -1,9 +1,9 @@
 import JSON
 import Testing
 
-@testable import WhatIfAnswers
 @testable import Commands
 @testable import Documents
+@testable import WhatIfAnswers
 
 /// Two shards on two workers. The fault hits the master of the first.
 @Suite("Pictures of a forecast")

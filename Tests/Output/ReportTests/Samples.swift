@@ -1,8 +1,8 @@
-@testable import ClusterAnswers
 import Foundation
 import TestSupport
 import Testing
 
+@testable import ClusterAnswers
 @testable import Commands
 @testable import Documents
 

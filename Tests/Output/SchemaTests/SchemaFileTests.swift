@@ -1,11 +1,12 @@
-@testable import WhatIfAnswers
-@testable import ReplayAnswers
-@testable import CapacityAnswers
-@testable import ClusterAnswers
 import Documents
 import Foundation
 import TestSupport
 import Testing
+
+@testable import CapacityAnswers
+@testable import ClusterAnswers
+@testable import ReplayAnswers
+@testable import WhatIfAnswers
 
 /// `make answers` regenerates the files, and git shows what has changed.
 @Suite("The schemas in docs/schemas")

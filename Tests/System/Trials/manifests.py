@@ -14,7 +14,7 @@ def resource(kind: str, name: str, api: str = "v1", **fields: object) -> dict[st
 
 
 def volume(plan: Plan, number: int, workers: list[str]) -> dict[str, Any]:
-    """The lab mounts a folder in memory in place of the NFS export. A local volume is one that only a worker may use."""
+    """The lab mounts a folder in memory in place of the NFS export. Only one worker may use a local volume."""
     name = f"volume-{plan.seed}-{number}"
     spec = {"capacity": CLAIM["resources"]["requests"], "accessModes": CLAIM["accessModes"],
             "nfs": {"server": "10.96.0.1", "path": f"/{name}"}}

@@ -1,9 +1,10 @@
-@testable import CapacityAnswers
 import Capacity
 import ClusterAnswers
 import Documents
 import SystemModel
 import Testing
+
+@testable import CapacityAnswers
 
 @Suite("A verdict or a smaller size needs evidence")
 struct EvidenceTests {

@@ -1,5 +1,3 @@
-@testable import CapacityAnswers
-@testable import ClusterAnswers
 import Capacity
 import Dataset
 import Documents
@@ -10,6 +8,8 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import CapacityAnswers
+@testable import ClusterAnswers
 @testable import LoadedClusterTests
 
 @Suite("The laws of an order")

@@ -1,10 +1,10 @@
 import Capacity
 import ModelFile
+import PatchFolders
 import Planning
 import Requests
 import Rollouts
 import Runbook
-import PatchFolders
 import ScratchModels
 import Survival
 import Testing

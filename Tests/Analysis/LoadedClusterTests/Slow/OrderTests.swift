@@ -1,10 +1,10 @@
-@testable import ClusterAnswers
-@testable import CapacityAnswers
 import Capacity
 import Documents
 import Randomness
 import Testing
 
+@testable import CapacityAnswers
+@testable import ClusterAnswers
 @testable import LoadedClusterTests
 
 @Suite("Orders")

@@ -1,8 +1,8 @@
 import Assessment
 import Availability
 import Capacity
-import ClusterModel
 import Clients
+import ClusterModel
 import ModelFile
 import Planning
 import Randomness

@@ -1,7 +1,7 @@
-@testable import CapacityAnswers
 import Foundation
 import Testing
 
+@testable import CapacityAnswers
 @testable import CommandTests
 @testable import Documents
 

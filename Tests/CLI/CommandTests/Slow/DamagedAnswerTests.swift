@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-@testable import Commands
 @testable import CommandTests
+@testable import Commands
 @testable import Documents
 
 @Suite("Pages of results with absurd numbers")

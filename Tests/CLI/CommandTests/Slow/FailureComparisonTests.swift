@@ -1,4 +1,3 @@
-@testable import WhatIfAnswers
 import ClusterAnswers
 import Documents
 import Randomness
@@ -6,6 +5,7 @@ import ScratchModels
 import Testing
 
 @testable import CommandTests
+@testable import WhatIfAnswers
 
 /// An upgrade can leave a replica of Redis at its master's old address. Valkey does not have that fault.
 @Suite("A failure that only some runs have is told from chance, with any seed")

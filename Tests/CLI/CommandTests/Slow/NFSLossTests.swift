@@ -1,9 +1,9 @@
-@testable import ClusterAnswers
 import Documents
 import Foundation
 import JSON
 import Testing
 
+@testable import ClusterAnswers
 @testable import CommandTests
 
 extension ClusterOverview {

@@ -1,8 +1,8 @@
-@testable import ClusterAnswers
 import Documents
 import Foundation
 import Testing
 
+@testable import ClusterAnswers
 @testable import CommandTests
 
 @Suite("The overview's advice agrees with its figures")

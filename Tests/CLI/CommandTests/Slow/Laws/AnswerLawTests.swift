@@ -1,11 +1,11 @@
-@testable import ClusterAnswers
-@testable import WhatIfAnswers
 import Documents
 import Foundation
 import Randomness
 import Testing
 
+@testable import ClusterAnswers
 @testable import CommandTests
+@testable import WhatIfAnswers
 
 /// Asks ten questions about each of some generated clusters, and checks the claims of the answers.
 ///

@@ -1,6 +1,6 @@
-@testable import ClusterAnswers
 import Documents
 
+@testable import ClusterAnswers
 @testable import CommandTests
 
 /// "A cause is true": the timelines of an event show its cause, and leave room for each of its long stages.

@@ -1,8 +1,8 @@
-@testable import WhatIfAnswers
-@testable import ClusterAnswers
 import Documents
 
+@testable import ClusterAnswers
 @testable import CommandTests
+@testable import WhatIfAnswers
 
 /// "Figures belong together": they are for one victim, and the stages add up to the downtime.
 ///

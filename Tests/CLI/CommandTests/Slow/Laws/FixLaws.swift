@@ -1,8 +1,8 @@
-@testable import WhatIfAnswers
 import ClusterAnswers
 import Documents
 
 @testable import CommandTests
+@testable import WhatIfAnswers
 
 /// "A fix delivers" and "a fix is honest", for the fix of a question about one event.
 struct FixLaws {

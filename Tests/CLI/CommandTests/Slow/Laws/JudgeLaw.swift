@@ -1,8 +1,8 @@
-@testable import WhatIfAnswers
-@testable import ClusterAnswers
 import Documents
 
+@testable import ClusterAnswers
 @testable import CommandTests
+@testable import WhatIfAnswers
 
 /// "There is one judge": all commands agree on the verdict, the cause, the fix and the events that get worse.
 struct JudgeLaw {

@@ -1,9 +1,9 @@
-@testable import WhatIfAnswers
-@testable import ClusterAnswers
 import Documents
 import Foundation
 
+@testable import ClusterAnswers
 @testable import CommandTests
+@testable import WhatIfAnswers
 
 /// One command's statements about an event. Times are in ms.
 struct EventClaim: CustomStringConvertible {

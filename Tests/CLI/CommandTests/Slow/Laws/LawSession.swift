@@ -1,10 +1,10 @@
-@testable import ClusterAnswers
-@testable import WhatIfAnswers
 import Documents
 import Foundation
 import ScratchModels
 
+@testable import ClusterAnswers
 @testable import CommandTests
+@testable import WhatIfAnswers
 
 /// The typed result of one command.
 struct LawAnswer<Value> {

@@ -1,8 +1,8 @@
-@testable import ClusterAnswers
-@testable import WhatIfAnswers
 import Documents
 
+@testable import ClusterAnswers
 @testable import CommandTests
+@testable import WhatIfAnswers
 
 /// An answer as a terminal of 80 columns shows it.
 struct LawScreen {

@@ -1,6 +1,6 @@
-@testable import ClusterAnswers
 import Documents
 
+@testable import ClusterAnswers
 @testable import CommandTests
 
 /// Replays the scene of a timeline, and finds the evidence for causes in it. It shares no code with the diagnosis.
