@@ -22,6 +22,11 @@ package struct WhatIfQuestion: Sendable {
         package var varied: [String] = []
     }
 
+    /// One of the parts that `vs` separates.
+    package struct Design: Sendable {
+        package let name: String?
+    }
+
     /// More would not fit side by side.
     package static let maxAlternatives: Int = 8
 
@@ -32,6 +37,9 @@ package struct WhatIfQuestion: Sendable {
     package internal(set) var takesPlan: Bool = false
     /// The events of each list happen in one run. If there is none, the answer covers the overview's events.
     package internal(set) var chains: [[AskedEvent]] = []
+
+    /// Nil unless the user has written `vs` or a name.
+    package internal(set) var design: Design?
 
     /// Sentences on words that may have been meant otherwise.
     package internal(set) var hints: [String] = []

@@ -115,9 +115,13 @@ private enum AlternativeEffect: String, CaseIterable {
 
 /// The alternatives of one cluster in `what-if`.
 extension [DiffResult.Cluster] {
-    /// The headline. For several alternatives, it groups them by their effect.
+    /// The conclusion from several designs, which is their headline; nil for other questions.
+    var choice: String? { count > 1 && last?.alternative?.design != nil ? last?.alternative?.fix?.text : nil }
+
+    /// The headline. It groups the values of a list by their effect.
     package var summary: String {
         guard count > 1 else { return first?.headline ?? "" }
+        if let choice { return "\(self[0].name): \(choice.lowercasedFirst)" }
         let clauses: [String] = AlternativeEffect.allCases.compactMap { effect in
             let alike: Self = filter { Self.effect(of: $0) == effect }
             let labels: String = Phrase.list(alike.compactMap(\.alternative?.shortLabel), "or")

@@ -15,8 +15,13 @@ struct ComparisonNotes {
 
     private var alternatives: [DiffResult.Alternative] { clusters.compactMap(\.alternative) }
 
-    /// Each change as it was understood: "cluster-node-timeout: 5 s to 2 s".
+    /// Each change as it was understood: "cluster-node-timeout: 5 s to 2 s". For designs, the meaning of each name.
     var changes: [String] {
+        if alternatives.count > 1, alternatives[0].design != nil {
+            return alternatives.compactMap { each in
+                each.design.flatMap { each.label.hasSuffix($0) ? nil : "\(each.label): \($0)" }
+            }
+        }
         let settings = alternatives.flatMap(\.settings)
         return settings.map(\.name).distinct.map { name in
             let variants = settings.filter { $0.name == name }

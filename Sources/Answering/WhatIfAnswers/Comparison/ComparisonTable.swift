@@ -55,6 +55,7 @@ struct ComparisonTable {
             case .limit where row.first.id == Figure.firstLimitID: row.differs || !isNarrowed
             case .limit: isDiff || row.figures.contains { $0?.verdict != nil }
             case .tradeOff: row.differs || (isNarrowed && Figure.costsOfEvent.contains(row.first.id))
+            case .goal: true
             case .load, .resource: row.differs
             }
         }
@@ -72,12 +73,10 @@ struct ComparisonTable {
             let maxHeaderLength = 24
             return [baseline, labels[0].count > maxHeaderLength ? "with the changes" : labels[0]]
         }
-        return [baseline] + labels.map(Self.columnName)
-    }
-
-    /// Shortens a single change to its value: `timeout=2s` becomes `2s`.
-    private static func columnName(for label: String) -> String {
-        label.contains(" ") ? label : String(label.drop { $0 != "=" }.dropFirst())
+        // The values of one setting need no name: `timeout=2s` becomes `2s`.
+        let setting: String = labels[0].prefix { $0 != "=" } + "="
+        let areValues: Bool = labels.allSatisfy { $0.hasPrefix(setting) && !$0.contains(" ") }
+        return [baseline] + labels.map { areValues ? String($0.dropFirst(setting.count)) : $0 }
     }
 
     /// In the order of `names`.

@@ -20,13 +20,14 @@ struct WhatIfAnswer {
         // The list of changes repeats the question, unless a change has brought others with it, or will be applied.
         let isRepetition: Bool =
             clusters.allSatisfy(\.costSentences.isEmpty)
-            && alternatives.allSatisfy { $0.settings.count <= $0.label.split(separator: " ").count }
+            && alternatives.allSatisfy { $0.design == nil && $0.settings.count <= $0.label.split(separator: " ").count }
         let context: [String?] = [
             reassurance, changes, SettingsLine.text(command: result.command),
             notes.usage, notes.fieldCount,
         ]
         let parts: [[AnswerNote]] = [
-            obstacles, fix?.notes ?? [], harms, causes, remarks, clusters.flatMap(\.costSentences).notes(.plan),
+            obstacles, clusters.choice == nil ? fix?.notes ?? [] : [], harms, causes, remarks,
+            clusters.flatMap(\.costSentences).notes(.plan),
             assumptions,
         ]
         return ShortAnswer(

@@ -40,7 +40,7 @@ struct WhatIfPage {
         }
         let note: String = "All bars have the same scale. A hatched bar is an event that the cluster does not survive."
         let others: [Report.Section] = table.mainRows.filter {
-            $0.differs && ![.event, .limit, .resource].contains($0.first.kind)
+            $0.differs && ![.event, .goal, .limit, .resource].contains($0.first.kind)
         }.map {
             Report.Section(
                 $0.first.words.capitalizedFirst, width: .half, [.bars(BarChart(rows: bars(of: $0, in: table)))])

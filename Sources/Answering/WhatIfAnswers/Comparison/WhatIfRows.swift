@@ -91,9 +91,10 @@ struct WhatIfRows {
                 && !(row.differs && (asked.isEmpty || row.first.id == Figure.busiestThreadID))
         case .year:
             !row.isWorse && !(asked.isEmpty && row.first.id == DiffResult.YearFigure.Name.downtimeMinutes.rawValue)
+        case .goal: false
         case .limit: !row.isWorse && !table.isDiff && !(isAboutLoad && row.differs)
         case .resource:
-            row.first.id != Figure.monthlyCostID
+            row.first.id != Figure.monthlyCostID && table.clusters[0].alternative?.design == nil
                 && table.clusters[0].alternative?.settings.contains { $0.name == row.first.id } == true
         case .tradeOff where [Figure.survivorsID, Figure.resyncSurvivorsID].contains(row.first.id): !isOverloaded
         case .tradeOff: row.first.id == Figure.failedRequestsID || (!row.differs && row.first.id != Figure.lostWritesID)
@@ -149,6 +150,7 @@ struct WhatIfRows {
                 || (row.differs && (asked.isEmpty || isHarm || row.figures.contains { ($0?.magnitude ?? 0) > 0.25 }))
         case .limit where figure.id == Figure.firstLimitID: return asked.isEmpty && (row.differs || isAboutLoad)
         case .limit: return table.isDiff || row.figures.contains { $0?.verdict != nil }
+        case .goal: return true
         case .resource: return row.differs
         case .tradeOff where [Figure.survivorsID, Figure.resyncSurvivorsID].contains(figure.id):
             return isHarm || cells.contains { $0.isDown == true } || (isAboutLoad && figure.id == Figure.survivorsID)

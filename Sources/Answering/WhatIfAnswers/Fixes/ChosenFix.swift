@@ -186,9 +186,10 @@ extension DiffResult.Figure {
         let range: String = "from \(before.brief ?? before.text) to \(after.brief ?? after.text)"
         return switch kind {
         case .event: "\(words) goes \(range)"
-        case .load where id == LoadFigures.evictionID: "\(words) \(after.text) instead of \(before.text)"
+        case .load where id == LoadFigures.evictionID:
+            after.effect ?? "\(words) \(after.text) instead of \(before.text)"
         case .load where before.value == nil && verdict != .better: "the \(words) is \(after.text)"
-        case .load, .year: "the \(words) goes \(range)"
+        case .load, .year, .goal: "the \(words) goes \(range)"
         case .limit: "the \(words) needs \(after.text)"
         case .resource where id != Self.monthlyCostID: "you need \(after.text) \(id)"
         case .resource: "the \(words) goes \(range)"

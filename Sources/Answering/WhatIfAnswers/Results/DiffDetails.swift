@@ -8,7 +8,9 @@ package import Documents
 extension DiffResult {
     /// A row of the table that shows both versions side by side.
     package struct Figure: Codable, Sendable {
-        package enum Kind: String, CaseIterable, Codable, Sendable { case load, event, year, limit, tradeOff, resource }
+        package enum Kind: String, CaseIterable, Codable, Sendable {
+            case load, event, year, goal, limit, tradeOff, resource
+        }
 
         /// The figure of one version.
         package struct Cell: Codable, Sendable {
@@ -56,9 +58,10 @@ extension DiffResult {
         /// `shardsDown`, `writesLost`, `unconfirmedWrites` (ms), `tiedPods`, `workers` and `servers`, and for the load
         /// `latency` (ms), `busiestThread` (a fraction), `highestTraffic` (per second) and `eviction` (months).
         /// A question about one event adds `failedRequests`, and the latency of `survivors` and `survivorsInResync`
-        /// (ms). With `demand.prices`, there is `monthlyCost`.
+        /// (ms). With `demand.prices`, there is `monthlyCost`, and with `--slo`, `slo`.
         package var id: String
-        /// The kind of figure. No gate judges a `tradeOff` or a `resource`, and of the `load` only a stated target.
+        /// The kind of figure. No gate judges a `goal`, a `tradeOff` or a `resource`, and of the `load` only a stated
+        /// target.
         package var kind: Kind
         /// The display text.
         package var words: String
@@ -91,10 +94,12 @@ extension DiffResult {
             package let after: String
         }
 
-        /// The words that tell it from the other alternatives; empty if the question has no change.
+        /// Its name, or the words that tell it from the other alternatives; empty if the question has no change.
         package let label: String
         /// The words that all of several alternatives have.
         package private(set) var shared: [String] = []
+        /// The changes and steps of a design, as they were typed; omitted if the question has no `vs` and no name.
+        @OmittedIfNil package private(set) var design: String?
         /// Each change as it was understood.
         package let settings: [Setting]
         /// The choices that Rehearse made, as clauses.

@@ -22,6 +22,7 @@ struct AlternativeCluster {
     struct Description {
         let label: String
         let shared: [String]
+        let design: String?
         var settings: [DiffResult.Alternative.Setting]
         let assumptions: [String]
         let events: [String]
@@ -53,7 +54,8 @@ struct AlternativeCluster {
     private(set) var hasSaferRoles: Bool = false
     /// The question with only this alternative of each list of values.
     let words: [String]
-    let isAboutLoad: Bool
+    /// The question, or this alternative's design in it.
+    @Indirect private(set) var question: WhatIfQuestion
     private var input: ClusterInput
 
     init(
@@ -65,18 +67,20 @@ struct AlternativeCluster {
             words[change.position] = typed
         }
         self.words = words
-        isAboutLoad = question.isAboutLoad
+        self.question = question
         let draft: InputDraft = try Self.draft(of: settings, question, today)
         self.draft = draft
         self.input = input.replacing(overrides: AlternativeReader.merging(input.overrides, with: settings.map(\.text)))
         var stepNames = Proposal.Kind.allCases.filter(question.steps.contains).map(\.traits.id)
         if question.takesPlan { stepNames.append("the plan") }
-        // If the question has several alternatives, each is labelled with only the words in which they differ.
-        let labelWords = alternative.varied.isEmpty ? alternative.typed + stepNames : alternative.varied
+        let changes: [String] = alternative.typed + stepNames
+        // The values of a list are labelled with only the words in which they differ.
+        let isValue: Bool = !alternative.varied.isEmpty && question.design == nil
+        let named: [String]? = question.design?.name.map { [$0] + alternative.varied }
         description = Description(
-            label: labelWords.joined(separator: " "),
-            shared: alternative.varied.isEmpty
-                ? [] : alternative.typed.filter { !alternative.varied.contains($0) } + stepNames,
+            label: (named ?? (isValue ? alternative.varied : changes)).joined(separator: " "),
+            shared: isValue ? changes.filter { !alternative.varied.contains($0) } : [],
+            design: question.design == nil ? nil : changes.joined(separator: " "),
             settings: settings.map { .init(name: $0.label, before: $0.before, after: $0.after) },
             assumptions: draft.assumptions, events: question.chains.map(\.text))
         loaded = today
@@ -207,6 +211,7 @@ struct AlternativeCluster {
         of question: WhatIfQuestion, optional: Set<Proposal.Kind> = [], reusing others: [Self] = [], gate: Gate,
         _ options: StudyOptions
     ) throws {
+        self.question = question
         guard question.hasSteps, description.obstacle == nil else { return }
         let reader = input.patchReader(of: loaded, vouched: gate.vouched)
         let state = ClusterState(gate.declared(for: loaded.model))

@@ -23,6 +23,7 @@ struct AlternativeComparison {
     let hasRepairedBaseline: Bool
     /// A plan states the cost of its own rollout.
     let makesPlan: Bool
+    let isOneOfSeveral: Bool
 
     private var question: WhatIfQuestion { sides.new.question }
     private var askedIDs: [String] { alternative.description.events }
@@ -32,7 +33,7 @@ struct AlternativeComparison {
     private var descriptions: EventDescriptions {
         EventDescriptions(
             today: today, alternative: results, events: askedIDs, hasChange: question.hasChange,
-            isOneOfSeveral: question.changes.contains { $0.values.count > 1 })
+            isOneOfSeveral: isOneOfSeveral)
     }
 
     /// The figures, their causes and the headline. `NextStep` draws the advice from them.
@@ -44,7 +45,7 @@ struct AlternativeComparison {
         var facts: ClusterFacts = diff.facts
         // Keep today's name: a generated name may include the number of StatefulSets, which the change can alter.
         facts.name = sides.old.loaded.model.name
-        facts.figures = facts.figures.map(descriptions.described) + tradeOffFigures
+        facts.figures = facts.figures.map(descriptions.described) + objectiveFigures + tradeOffFigures
         facts.repairs = askedIDs.compactMap { results.events[$0]?.repair }
         var remarks: [AnswerNote] = try remarks(on: facts)
         facts.notes = remarks.map(\.text)
@@ -57,6 +58,22 @@ struct AlternativeComparison {
         return ComparedAlternative(
             alternative: alternative, facts: facts, headline: "\(facts.name): \(headline.text).", caveats: caveats,
             sides: (today, results))
+    }
+
+    /// The row of `--slo`. It has no verdict, because the yearly downtime has one.
+    private var objectiveFigures: [DiffResult.Figure] {
+        guard let before = today.diffSide.overview.slo, let after = results.diffSide.overview.slo else { return [] }
+        func cell(_ slo: ClusterOverview.Objective) -> DiffResult.Figure.Cell {
+            guard slo.verdict == .undecided, let expected = slo.availability?.value else {
+                return .init(text: slo.outcome)
+            }
+            return .init(text: "\(slo.outcome) (\(YearFormat.availability(expected)))", isUndecided: true)
+        }
+        return [
+            DiffResult.Figure(
+                id: "slo", kind: .goal, words: after.name, before: cell(before),
+                after: cell(after), differs: before.verdict != after.verdict)
+        ]
     }
 
     /// Nil unless the named events, or else those that change, depend on the placement.
@@ -107,8 +124,11 @@ struct AlternativeComparison {
         if clients == nil, let event = results.onlyEvent {
             clients = try libraries.note(onSilentMasterIn: event.result)
         }
+        let openObjective: String? = results.diffSide.overview.slo.flatMap {
+            $0.verdict == .undecided ? $0.sentence : nil
+        }
         let groups: [[AnswerNote]] = [
-            causes, descriptions.notes, alternative.notes,
+            causes, descriptions.notes, alternative.notes, [openObjective].notes(.assumed),
             cautions.compactMap(\.self).map { AnswerNote(.but, $0) }, [clients].compactMap(\.self),
             question.hints.map { AnswerNote(.assumed, $0) },
         ]

@@ -8,6 +8,7 @@ import SystemModel
 /// Simulates today's cluster and the alternatives of one `what-if` question, and compares each alternative with today.
 struct AlternativeStudy {
     let asked: AskedCluster
+    /// Of several designs, any one: only its events count, and whether it has a change.
     let question: WhatIfQuestion
     /// Whether `--patch` was given.
     let makesPlan: Bool
@@ -22,7 +23,7 @@ struct AlternativeStudy {
 
         let repaired: LoadedModel? = asked.repairedBaseline(for: alternatives)
         let baseline = WhatIfSide(repaired ?? asked.today, question)
-        let sides: [WhatIfSide] = possible.map { WhatIfSide(alternatives[$0].loaded, question) }
+        let sides: [WhatIfSide] = possible.map { WhatIfSide(alternatives[$0].loaded, alternatives[$0].question) }
         // Without a change, the alternative is today's cluster, and shares its results.
         let results: [WhatIfSide.Results] = try simulate(question.hasChange ? [baseline] + sides : [baseline])
         let today: WhatIfSide.Results = results[0]
@@ -33,7 +34,8 @@ struct AlternativeStudy {
             guard let side = possible.firstIndex(of: index) else { return impossible(alternative) }
             let comparison = AlternativeComparison(
                 alternative: alternative, sides: (baseline, sides[side]), results: changed[side], tradeOffs: tradeOffs,
-                gate: asked.gate, hasRepairedBaseline: repaired != nil, makesPlan: makesPlan)
+                gate: asked.gate, hasRepairedBaseline: repaired != nil, makesPlan: makesPlan,
+                isOneOfSeveral: alternatives.count > 1)
             return try asked.options.study(total: nil) { _ in try comparison.compare() }
         }
     }

@@ -38,7 +38,8 @@ struct ComparedAlternative {
         facts.notes.removeAll(where: repeated.contains)
         let change: AlternativeCluster.Description = alternative.description
         let description = DiffResult.Alternative(
-            label: change.label, shared: change.shared, settings: change.settings, assumptions: caveats.assumptions,
+            label: change.label, shared: change.shared, design: change.design, settings: change.settings,
+            assumptions: caveats.assumptions,
             events: change.events, otherRegressions: facts.otherRegressions, missing: caveats.missing,
             obstacle: change.obstacle, next: step?.command, isNext: isNext, fix: step?.fix,
             remarks: caveats.remarks?.filter { !repeated.contains($0.text) }, peak: caveats.peak)

@@ -26,6 +26,8 @@ struct LoadFigures {
     private let target: Demand.Expectations
     /// Nil unless the servers evict.
     private let eviction: LimitForecast?
+    /// Nil unless a full server refuses writes.
+    private let refusal: LimitForecast?
     private let hitRate: HitRateFigures
     private let capacity: CapacityModel?
     private let seed: UInt64
@@ -50,6 +52,7 @@ struct LoadFigures {
         roundTrip = 2 * model.environment.network.betweenHosts.quantile(0.5) / 1e9
         target = model.workload?.demand.expectations ?? Demand.Expectations()
         eviction = side.report.limits.first { $0.limit.kind == .eviction }
+        refusal = side.report.limits.first { $0.limit.name == .maxMemory && $0.limit.kind == .hard }
         hitRate = HitRateFigures(capacity)
         let isCommandTimeKnown: Bool = capacity?.demand.server.commandTime != Demand().server.commandTime
         threadEstimate = isCommandTimeKnown || capacity?.hasMeasuredThread == true ? nil : "demand.server.commandTime"
@@ -215,11 +218,21 @@ struct LoadFigures {
         func distance(_ limit: LimitForecast?) -> (months: Double, factor: Double) {
             (limit?.months ?? .infinity, limit?.factor ?? .infinity)
         }
-        let before = cell(eviction)
-        let after = cell(other.eviction)
+        var (before, after): (Figure.Cell, Figure.Cell) = (cell(eviction), cell(other.eviction))
+        var isWorse: Bool = distance(other.eviction) < distance(eviction)
+        // Without eviction, a full server refuses writes, which is worse whenever it begins.
+        if eviction == nil, let refusal, refusal.factor.isFinite {
+            before.text = "never; writes fail \(cell(refusal).text)"
+            after.effect = "a full server evicts keys instead of refusing writes"
+            isWorse = false
+        } else if other.eviction == nil, let refusal = other.refusal, refusal.factor.isFinite {
+            after.text = "never; writes fail \(cell(refusal).text)"
+            after.effect = "writes fail \(cell(refusal).text), because a full server evicts nothing"
+            isWorse = true
+        }
         return Self.figure(
             Self.evictionID, "eviction begins", from: before, to: after, differs: before.text != after.text,
-            isWorse: distance(other.eviction) < distance(eviction))
+            isWorse: isWorse)
     }
 
     private static func figure(

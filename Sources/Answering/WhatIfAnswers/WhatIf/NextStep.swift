@@ -20,14 +20,20 @@ struct NextStep {
 
     /// One for each alternative. Of a list of values, the last has the advice on the whole list, and `chosen` is the
     /// index of the value that its command follows.
-    static func all(after compared: [ComparedAlternative], _ question: WhatIfQuestion, _ asked: AskedCluster) throws
+    static func all(after compared: [ComparedAlternative], _ asked: AskedCluster) throws
         -> (steps: [NextStep?], chosen: Int?)
     {
-        let advisers: [Adviser] = compared.map { Adviser(compared: $0, question: question, asked: asked) }
+        let advisers: [Adviser] = compared.map { Adviser(compared: $0, asked: asked) }
         guard compared.count > 1 else { return ([try advisers[0].step()], nil) }
+        let question: WhatIfQuestion = compared[0].alternative.question
+        // A design is chosen as a whole, but the values of a list share its other changes and its steps.
+        let variesOneSetting: Bool = compared.map(\.alternative.question).allSatisfy {
+            $0.changes.count == 1 && $0.changes[0].name.text == question.changes.first?.name.text
+                && ($0.design == nil || !$0.hasSteps)
+        }
         let choice = ValueChoice(
             compared, isChoice: question.changes.allSatisfy { $0.values.count == 1 || $0.isChoice },
-            timeouts: question.changes.count == 1 ? try timeouts(of: compared) : nil)
+            timeouts: variesOneSetting ? try timeouts(of: compared) : nil)
         let command: String? =
             advisers[choice.index].pastObstacle?.command ?? asked.command(compared[choice.index].alternative.words)
         let advice = NextStep(fix: EventFix(text: choice.text), command: command)
@@ -53,9 +59,9 @@ extension NextStep {
 /// Follows the event in question, then the worst effect of the change, and only then today's other problems.
 private struct Adviser {
     let compared: ComparedAlternative
-    let question: WhatIfQuestion
     let asked: AskedCluster
 
+    private var question: WhatIfQuestion { alternative.question }
     private var alternative: AlternativeCluster { compared.alternative }
     private var cluster: ClusterFacts { compared.facts }
     /// Other commands take settings, but no steps of a plan.
@@ -106,7 +112,7 @@ private struct Adviser {
 
     private func againstHarm(_ report: OverviewReport) -> NextStep? {
         let worse: [DiffResult.Figure] = cluster.worseEvents.filter { cluster.standing(of: $0) == .worse }
-        if worse.isEmpty, alternative.isAboutLoad, report.doubt != nil, !hasSteps {
+        if worse.isEmpty, question.isAboutLoad, report.doubt != nil, !hasSteps {
             return NextStep(
                 "A limit is undecided, so measure before you rely on this cluster or order a larger one.",
                 alternative.command("capacity"))
@@ -166,7 +172,7 @@ private struct Adviser {
     }
 
     private func aboutLoad(_ report: OverviewReport) -> NextStep? {
-        guard alternative.isAboutLoad, !hasSteps, question.chains.isEmpty, !report.limits.isEmpty else { return nil }
+        guard question.isAboutLoad, !hasSteps, question.chains.isEmpty, !report.limits.isEmpty else { return nil }
         let isExceeded: Bool = report.limits.contains { $0.isExceeded && $0.limit.kind != .eviction }
         return isExceeded ? largerSizes : NextStep(nil, alternative.command("capacity"))
     }

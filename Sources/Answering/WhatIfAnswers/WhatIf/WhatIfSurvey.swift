@@ -26,6 +26,8 @@ package struct WhatIfSurvey {
     private let words: [String]
     package var gate = DiffGate()
     package var isStrict: Bool = false
+    /// The value of `--slo`, as it was typed.
+    package var slo: String?
     /// Only the brief screen will be shown.
     package var isBrief: Bool = false
     /// Whether `--patch` was given.
@@ -52,6 +54,7 @@ package struct WhatIfSurvey {
         survey.isStrict = isStrict
         survey.isBrief = isBrief
         survey.gate = gate.vouching
+        survey.objective = slo.flatMap(AvailabilityTarget.fraction)
         return survey
     }
 
@@ -67,7 +70,8 @@ package struct WhatIfSurvey {
         let runCount: Int = overviewSurvey.runCount(of: reports)
         options.reportRaisedRuns(to: runCount)
         let input: ClusterInput = options.input
-        let typed: [String] = input.paths + words + input.flags + options.samplingArguments + gate.arguments
+        let goal: [String] = (slo.map { ["--slo", $0] } ?? []) + gate.arguments
+        let typed: [String] = input.paths + words + input.flags + options.samplingArguments + goal
         let result = DiffResult(
             format: DiffResult.format, version: ResultHeader.currentVersion,
             roles: DiffSurvey.roles(query: reports.first?.envelope.header.roles?.query, use: "and pass that file too"),
@@ -85,12 +89,15 @@ package struct WhatIfSurvey {
         // The warnings wait until the alternatives are known.
         reporter.otherVersions = nil
         let today: LoadedModel = try reporter.readForSimulation(input)
-        var (question, alternatives) = try Self.read(words, about: today, input)
+        var alternatives: [AlternativeCluster] = try Self.read(words, about: today, input)
+        // All designs have a change, and the same events.
+        let question: WhatIfQuestion = alternatives[0].question
         try checkOptions(for: question, alternativeCount: alternatives.count)
         var survey: OverviewSurvey = overviewSurvey
         survey.options.isComparison = question.hasChange
         for index in alternatives.indices {
-            try alternatives[index].addSteps(of: question, gate: gate.vouching, survey.options)
+            let own: WhatIfQuestion = alternatives[index].question
+            try alternatives[index].addSteps(of: own, gate: gate.vouching, survey.options)
         }
         reporter.otherVersions = alternatives.map(\.loaded)
         reporter.warn(today.warnings)
@@ -98,11 +105,11 @@ package struct WhatIfSurvey {
         let asked = AskedCluster(
             today: today, input: input, survey: survey, sets: sets, gate: gate, arguments: arguments)
         let study = AlternativeStudy(asked: asked, question: question, makesPlan: makesPlan)
-        return try conclude(study.compare(alternatives), of: question, asked)
+        return try conclude(study.compare(alternatives), asked)
     }
 
     /// Adds the plan or the advice to the comparisons.
-    private func conclude(_ compared: [ComparedAlternative], of question: WhatIfQuestion, _ asked: AskedCluster) throws
+    private func conclude(_ compared: [ComparedAlternative], _ asked: AskedCluster) throws
         -> ClusterAnswer
     {
         let sides = compared.compactMap(\.sides)
@@ -112,7 +119,7 @@ package struct WhatIfSurvey {
                 for: compared[0].alternative, vouched: gate.vouching.vouched, asked.options)
             return ClusterAnswer(results: [compared[0].result(plan: plan)], reports: reports, folder: try? plan.get())
         }
-        let (steps, chosen): ([NextStep?], Int?) = try NextStep.all(after: compared, question, asked)
+        let (steps, chosen): ([NextStep?], Int?) = try NextStep.all(after: compared, asked)
         let results: [DiffResult.Cluster] = compared.indices.map { index in
             compared[index].result(step: steps[index], isNext: index == chosen)
         }
@@ -122,18 +129,21 @@ package struct WhatIfSurvey {
     // MARK: Reading the question
 
     /// Reads all alternatives, and checks that each event can happen to one of them or to today's cluster.
-    private static func read(_ words: [String], about today: LoadedModel, _ input: ClusterInput) throws -> (
-        question: WhatIfQuestion, alternatives: [AlternativeCluster]
-    ) {
-        let question = try WhatIfQuestion.parse(words, about: today)
-        let alternatives = try question.alternatives(to: today).map {
-            try AlternativeCluster($0, of: question, today: today, input: input)
+    private static func read(_ words: [String], about today: LoadedModel, _ input: ClusterInput) throws
+        -> [AlternativeCluster]
+    {
+        let designs = try Designs(words, about: today)
+        let alternatives: [AlternativeCluster] = try designs.map(comparedWith: today) {
+            try AlternativeCluster($0, of: $1, today: today, input: input)
         }
+        // The last design comes before the events, as in a corrected question.
+        let last: Int = designs.questions.count - 1
+        let question: WhatIfQuestion = designs.questions[last]
         let sides = ([today] + alternatives.map(\.loaded)).map { WhatIfSide($0, question) }
         for chain in question.chains.indices where sides.allSatisfy({ $0.error(inChain: chain) != nil }) {
-            if let error = sides[0].error(inChain: chain) { throw error }
+            if let error = sides[0].error(inChain: chain) { throw designs.widened(error, inDesign: last) }
         }
-        return (question, alternatives)
+        return alternatives
     }
 
     private func checkOptions(for question: WhatIfQuestion, alternativeCount: Int) throws {
@@ -143,7 +153,7 @@ package struct WhatIfSurvey {
                 "--patch and --fail-on worse need a change, such as timeout=2s. Options of --set apply to both sides")
         }
         guard alternativeCount == 1 || !makesPlan else {
-            throw UsageError("--patch writes one alternative: give one value")
+            throw UsageError("--patch writes one alternative: give one value or design")
         }
     }
 

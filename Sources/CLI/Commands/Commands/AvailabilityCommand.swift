@@ -44,10 +44,7 @@ struct AvailabilityCommand: ParsableCommand {
     @OptionGroup var work: WorkOption
 
     func validate() throws {
-        if let slo, AvailabilityTarget.fraction(slo) == nil {
-            throw ValidationError(
-                "--slo \(PrintableText.line(of: slo)): \(AvailabilityTarget.expectation), as in 99.95%")
-        }
+        try AvailabilityTarget.validate(slo)
         if let years, !(10...1_000_000).contains(years) {
             throw ValidationError("--years \(years) must be between 10 and 1000000")
         }

@@ -63,10 +63,7 @@ struct OverviewCommand: ParsableCommand {
         if let precision, !(0.001...1).contains(relativePrecision ?? 0) {
             throw ValidationError("--precision \(precision) is not from 0.1% to 100%")
         }
-        if let slo, AvailabilityTarget.fraction(slo) == nil {
-            throw ValidationError(
-                "--slo \(PrintableText.line(of: slo)): \(AvailabilityTarget.expectation), as in 99.95%")
-        }
+        try AvailabilityTarget.validate(slo)
         try gate.validate(options.output.output.format)
         if noAdvice, patch.folder != nil {
             throw ValidationError("--patch writes the fixes, which --no-advice skips: give only one")

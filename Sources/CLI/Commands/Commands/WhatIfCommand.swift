@@ -26,6 +26,8 @@ struct WhatIfCommand: ParsableCommand {
               rehearse what-if CLUSTER workers=3 storage=local
               # Compare several values
               rehearse what-if CLUSTER nfs-latency=1ms,20ms,200ms
+              # Compare designs
+              rehearse what-if CLUSTER name=quick timeout=2s hook vs workers=3
               # Try two fixes against one event
               rehearse what-if CLUSTER hook pdb drain
               # Try a fault, or a chain of faults
@@ -40,7 +42,8 @@ struct WhatIfCommand: ParsableCommand {
             \(line("traffic=5x for=4h", "a peak, with the keys that it adds"))
 
             Any directive of redis.conf and any key of --set is a change too. An amount can be relative \
-            (10x, +1, +50%). Several values give one column each. Options of --set apply to both sides.
+            (10x, +1, +50%). Several values give one column each, and so do up to six designs with vs between them. \
+            name=NAME labels a design. Events and options of --set apply to all columns.
 
             STEPS OF THE PLAN
             \(list(Proposal.Kind.allCases.map(\.traits.id) + ["or plan for all that the overview advises"]))
@@ -70,6 +73,12 @@ struct WhatIfCommand: ParsableCommand {
             "Exit with 2 if an alternative is worse than today or can't run, and with 3 if that is undecided.",
             valueName: "worse"), completion: .list(["worse"]))
     var failOn: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "An availability objective, such as 99.95%, for the choice. It does not affect the exit status.",
+            valueName: "percent"))
+    var slo: String?
 
     @Option(help: ArgumentHelp("Accept the risk of an event, or lost-keys. Repeatable.", valueName: "id[: reason]"))
     var accept: [String] = []
@@ -114,6 +123,7 @@ struct WhatIfCommand: ParsableCommand {
     }
 
     func validate() throws {
+        try AvailabilityTarget.validate(slo)
         if let failOn, failOn != "worse" {
             throw ValidationError(
                 "--fail-on \(PrintableText.line(of: failOn)): what-if compares end states, so write --fail-on worse. "
@@ -139,6 +149,7 @@ struct WhatIfCommand: ParsableCommand {
             failOn: [failOn].compactMap(\.self), accept: accept, policy: policy, clients: libraries.presets
         ).forEndStates
         survey.isStrict = strict
+        survey.slo = slo
         survey.isBrief = options.output.output.format == .table && options.output.reporting.file == nil
         survey.arguments = arguments
         survey.makesPlan = patch.folder != nil
@@ -164,6 +175,7 @@ struct WhatIfCommand: ParsableCommand {
     private var arguments: [String] {
         var arguments: [String] = []
         arguments.appendOption("--fail-on", failOn)
+        arguments.appendOption("--slo", slo)
         arguments.appendOption("--policy", policy)
         arguments.appendOption("--patch", patch.folder)
         arguments.appendOption("--accept", each: accept)

@@ -20,6 +20,7 @@ struct WhatIfLoadTests {
 
     @Test(arguments: [
         (cache, "connections=9000", ["with connections=9000, eviction begins"]),
+        (cache, "maxmemory-policy=noeviction", ["cost eviction begins", "never; writes fail"]),
         (zones, "network-latency=50ms", ["cost p99 latency", "is at the server's socket"]),
         (zones, "traffic=2x --set cpu=100m", ["already missed today"]),
         (cache, "traffic=2x,5x", ["it has a cost with traffic=2x or traffic=5x", "lost writes in"]),

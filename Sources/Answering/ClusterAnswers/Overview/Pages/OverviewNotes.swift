@@ -185,18 +185,21 @@ extension ClusterOverview.Growth {
 extension ClusterOverview.Objective {
     var status: EventStatus { verdict.status }
 
-    /// "99.95 % is missed"
-    var summary: String {
-        let outcome =
-            switch verdict {
-            case .passed: "met"
-            case .failed: "missed"
-            case .undecided: "undecided"
-            }
-        return "\(YearFormat.target(target)) is \(outcome)"
+    package var outcome: String {
+        switch verdict {
+        case .passed: "met"
+        case .failed: "missed"
+        case .undecided: "undecided"
+        }
     }
 
-    var sentence: String { "\(summary): \(found)." }
+    /// "SLO of 99.95 %"
+    package var name: String { "SLO of \(YearFormat.target(target))" }
+
+    /// "99.95 % is missed"
+    var summary: String { "\(YearFormat.target(target)) is \(outcome)" }
+
+    package var sentence: String { "\(summary): \(found)." }
 }
 
 extension YearSummary {

@@ -156,7 +156,8 @@ struct AnswerLawTests {
         let today: String = "--set liveness=pong --set demand.server.loadRate=2MB/s --seed \(seed)"
         let screen = LawScreen(try session.whatIf(["liveness=tcp,ping"] + today.spacedWords))
         #expect(screen.mentions("is undecided: with as much data as fits, the liveness probe keeps killing"))
-        #expect(screen.mentions("Choose liveness=tcp") && !screen.mentions("stops writes for"), "\(screen.lines)")
+        // Both gain the same, and a tie goes by the alphabet, so that the order of the list does not matter.
+        #expect(screen.mentions("Choose liveness=ping") && !screen.mentions("stops writes for"), "\(screen.lines)")
     }
 
     @Test func aHarmfulChoiceFromAListIsFound() throws {
