@@ -12,7 +12,7 @@ struct Shortlist {
     static let similarGain: Double = 0.9
 
     let best: Contender
-    /// Those that can be recommended at all, the cheapest first.
+    /// The contenders that may be recommended, the cheapest first.
     let eligible: [Contender]
 
     /// Nil if each of them gains nothing, is undecided, or is ruled out.

@@ -22,9 +22,11 @@ struct ListLaw {
         checkSubject(sides)
         if advice.hasPrefix("Keep today's value") {
             let gains: [String] = sides.filter { side in
-                // Quicker failovers are no pure gain if they come with more false ones.
-                side.eventRows.contains { $0.verdict == .better }
-                    && !side.figures.contains { $0.id == DiffResult.Figure.falseFailoversID && $0.verdict == .worse }
+                // Quicker failovers may be declined for more false ones, but only if the advice gives that reason.
+                let isDeclined: Bool =
+                    advice.contains("false failovers")
+                    && side.figures.contains { $0.id == DiffResult.Figure.falseFailoversID && $0.verdict == .worse }
+                return !isDeclined && side.eventRows.contains { $0.verdict == .better }
                     && side.conditions.allSatisfy { $0.verdict == .passed }
             }.compactMap(\.alternative?.label)
             session.tally.expect(gains.isEmpty, .fixIsHonest, "today's value is kept, but \(gains) only gain")
