@@ -134,7 +134,7 @@ workflow-lint: $(ACTIONLINT) lint-dependencies
 	micromamba create --yes --quiet --prefix "$(CURDIR)/.build/actionlint" --channel conda-forge actionlint=1.7
 
 ##@ Benchmarks
-.PHONY: bench bench-overview bench-watch backtest
+.PHONY: bench bench-overview bench-watch bench-questions backtest
 
 ## bench: Run the next two, and time the event kernel and the cluster model.
 # The kernel is compared with Cimba and SimPy.
@@ -152,6 +152,12 @@ bench-watch: build
 	@command -v redis-server >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=redis-server
 	@packaging/compile rehearse-bench
 	$(BUILT)/rehearse-bench --watch $(REHEARSE)
+
+## bench-questions: Time each main question on drawn clusters of 6 to 200 pods. SEED draws others.
+# AGAINST and CASE are as for bench-overview.
+bench-questions: build
+	@packaging/compile rehearse-bench
+	$(BUILT)/rehearse-bench --questions $(REHEARSE) $(AGAINST:%=--against %) $(SEED:%=--seed %) $(CASE:%=--case %)
 
 ## backtest: Score the growth forecast on made-up histories.
 # SERIES=FOLDER adds CSV files whose rows have a day and its peak.

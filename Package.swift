@@ -201,8 +201,8 @@ let package = Package(
         module(
             "ModelSources",
             [
-                "ContainerScripts", "InputFields", "Kubernetes", "Manifests", "OperatingSystem", "RedisCluster",
-                "RedisText", "Rollouts", "Runbook", "SavedText", "Settings", "SystemModel",
+                "ContainerScripts", "InputFields", "Kubernetes", "Manifests", "OperatingSystem", "Parallelism",
+                "RedisCluster", "RedisText", "Rollouts", "Runbook", "SavedText", "Settings", "SystemModel",
             ]),
         // Finds the workloads that run servers, and how their pods configure, start, probe and stop them.
         module(
@@ -281,7 +281,8 @@ let package = Package(
                 "SystemModel",
             ]),
         // The downtime that an application's client library sees in a run, and the latency of requests under load.
-        optimised("Clients", ["ClusterModel", "DiscreteEvent", "Randomness", "RedisCluster", "SystemModel"]),
+        optimised(
+            "Clients", ["ClusterModel", "DiscreteEvent", "Parallelism", "Randomness", "RedisCluster", "SystemModel"]),
         // Runs a plan's rollout in the simulator.
         module(
             "RolloutSimulation",
@@ -409,8 +410,9 @@ let package = Package(
             [
                 "Alternatives", "Assessment", "Availability", "Capacity", "Clients", "ClusterAnswers", "Dataset",
                 "DiscreteEvent", "Documents", "Findings", "HelmCharts", "Indirection", "InputFields", "Kubernetes",
-                "Manifests", "ModelFile", "ModelSources", "PatchFolders", "Patching", "Planning", "RedisCluster",
-                "Requests", "RolloutSimulation", "Rollouts", "Runbook", "SavedText", "Scenarios", "Settings", "Sizing",
+                "Manifests", "ModelFile", "ModelSources", "Parallelism", "PatchFolders", "Patching", "Planning",
+                "RedisCluster", "Requests", "RolloutSimulation", "Rollouts", "Runbook", "SavedText", "Scenarios",
+                "Settings", "Sizing",
                 "Statistics", "Studies", "Survival", "SystemModel", "WhatIfAnswers", "Wording",
             ]),
         // Answers about given changes and events: `what-if`, `diff`, `run` and experiments.

@@ -81,6 +81,8 @@ decision-test: $(PROGRAM) package-dependencies
 	python3 -B Tests/System/Decisions/laws.py "$(abspath $(REHEARSE))" $(or $(SEEDS),1-6)
 	@# This cluster survives the loss of a zone only with both another shard and other roles.
 	python3 -B Tests/System/Decisions/laws.py "$(abspath $(REHEARSE))" 253-253
+	@# With local volumes, this one does not recover from a worker upgrade, so the plan needs block volumes.
+	python3 -B Tests/System/Decisions/laws.py "$(abspath $(REHEARSE))" 704-704
 
 ## servers: Download other versions of Redis and Valkey. Needs micromamba.
 servers:

@@ -186,7 +186,10 @@ package final class Assessment: Sendable {
     /// Adds runs in up to three stages, and stops after the first stage whose result is clear.
     private func sample(_ faultClass: FaultClass, of kind: FaultKind) throws(Interrupted) -> [FaultRun] {
         let size = SampleSize(model)
-        let wanted: Int = kindsThatStopEarly.contains(kind) ? SampleSize.pairedRuns : effort.runCount
+        var wanted: Int = kindsThatStopEarly.contains(kind) ? SampleSize.pairedRuns : effort.runCount
+        if case .scenario(let own) = faultClass.simulated[0], !effort.isFixed {
+            wanted = SampleSize.runs(wanted, of: own.scenario)
+        }
         let maxCount = maxRuns(of: faultClass, wanted: wanted)
         // A gate may have made more runs, and the screen should not contradict it.
         let gateCount = judgedRuns.withLock { $0[kind]?[faultClass.simulated] } ?? 0

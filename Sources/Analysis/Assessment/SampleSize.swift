@@ -39,6 +39,18 @@ package struct SampleSize: Sendable {
         return max(12, Self.usual * threshold * threshold / (2 * servers * servers))
     }
 
+    /// The default runs of `run`, which shows the tail of one event.
+    package var forecastRuns: Int { max(100, min(1000, 1000 * 48 * 48 / max(1, servers * servers))) }
+
+    /// Each packet of a grey fault is simulated. A long one gets fewer runs than `usual`, but as much time in all as
+    /// one of five minutes, so a rare failure is as likely to be seen.
+    package static func runs(_ usual: Int, of scenario: Scenario) -> Int {
+        let durations: [Int64] = scenario.timeline.filter { $0.action.packetDrop?.isGrey == true }
+            .compactMap(\.action.duration)
+        let needed: Double = Double(usual) * 300e9 / max(300e9, Double(durations.max() ?? 0))
+        return min(usual, max(leastToCompare, Int(needed.rounded(.up))))
+    }
+
     /// Runs per fault before sampling may stop early.
     var minRuns: Int {
         switch tier {

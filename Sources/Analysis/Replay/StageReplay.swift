@@ -18,6 +18,8 @@ package struct StageReplay: Sendable {
     package let losesData: Bool
     /// The observation that rules the runs out, as a clause.
     package private(set) var mismatch: String?
+    /// At least one run in twenty is as extreme as the observation.
+    private let isTypical: Bool
 
     private static let kinds: [(stage: Stage, kind: ViewChange.Kind)] = [
         (.failed, .failed), (.promoted, .promoted), (.healed, .stateUp),
@@ -25,22 +27,46 @@ package struct StageReplay: Sendable {
     /// A recorder notices if a server stalls for longer than this, and a log does not. In ns.
     private static let unnoticedDelay: Int64 = 250_000_000
 
+    /// The runs that a larger cluster gets first.
+    private static let firstRuns: Int = 100
+    private static let maxServersOfSmallCluster: Int = 12
+
     /// Nil after an interruption.
+    ///
+    /// Only a rare observation needs all runs. If the first ones have many like it, further runs can't rule it out.
     ///
     /// - Parameters:
     ///   - observed: ns after the fault.
     ///   - faultWidth: the width of the interval in which the fault occurred, ns.
+    ///   - seeksLoss: data was lost, which may happen in few runs.
     package init?(
-        _ observed: [Stage: ClosedRange<Int64>], faultWidth: Int64, model: SystemModel, scenario: Scenario,
-        options: ReplayOptions
+        _ observed: [Stage: ClosedRange<Int64>], faultWidth: Int64, seeksLoss: Bool, model: SystemModel,
+        scenario: Scenario, options: ReplayOptions
     ) {
         let warmUps = SharedWarmUps()
-        let results = ThreadPool(size: options.jobs).map(0..<options.runCount, shouldStop: options.shouldStop) {
-            ClusterSimulation(model: model, scenario: scenario, seed: options.seed, warmUps: warmUps)
-        } body: { simulation, index in
-            Self.run(index, of: simulation)
+        func simulate(_ numbers: Range<Int>) -> [Run] {
+            ThreadPool(size: options.jobs).map(numbers, shouldStop: options.shouldStop) {
+                ClusterSimulation(model: model, scenario: scenario, seed: options.seed, warmUps: warmUps)
+            } body: { simulation, index in
+                Self.run(index, of: simulation)
+            }
         }
-        guard results.count == options.runCount else { return nil }
+        let mayStop: Bool = model.shape.nodes > Self.maxServersOfSmallCluster && !seeksLoss
+        let firstCount: Int = mayStop ? min(Self.firstRuns, options.runCount) : options.runCount
+        var results: [Run] = simulate(0..<firstCount)
+        guard results.count == firstCount else { return nil }
+        var replay = Self(observed, faultWidth: faultWidth, results, until: scenario.horizon, seed: options.seed)
+        if !replay.isTypical, firstCount < options.runCount {
+            results += simulate(firstCount..<options.runCount)
+            guard results.count == options.runCount else { return nil }
+            replay = Self(observed, faultWidth: faultWidth, results, until: scenario.horizon, seed: options.seed)
+        }
+        self = replay
+    }
+
+    private init(
+        _ observed: [Stage: ClosedRange<Int64>], faultWidth: Int64, _ results: [Run], until horizon: Int64, seed: UInt64
+    ) {
         let runs: [[Stage: ClosedRange<Int64>]] = results.map(\.times)
         emptiesShard = results.contains(where: \.emptiesShard)
         losesData = results.contains { $0.emptiesShard || $0.losesWrites }
@@ -51,13 +77,15 @@ package struct StageReplay: Sendable {
         func prediction(_ stage: Stage) -> Prediction {
             Prediction(times: runs.compactMap { $0[stage]?.lowerBound }, runCount: runs.count)
         }
-        var random = RandomStream(seed: options.seed, runNumber: 0, purpose: .replay, entity: 0)
+        var random = RandomStream(seed: seed, runNumber: 0, purpose: .replay, entity: 0)
         stages = Self.kinds.map { stage, _ in
             let time: ViewChangeTime? = observed[stage].map { ($0.lowerBound, $0.upperBound) }
-            return RecordingReplay.ComparedStage(stage, time, prediction(stage), until: scenario.horizon, &random)
+            return RecordingReplay.ComparedStage(stage, time, prediction(stage), until: horizon, &random)
         }
         downtime = prediction(.healed)
         timingSurprise = test.timing
+        let isCommon: Bool = stages.allSatisfy { !$0.wasReached || $0.prediction.times.count >= OutlierTest.enough }
+        isTypical = isCommon && min(test.timing, test.occurrence) > 0.05
         let level: Double = Judgement.singleRecordingLevel
         if test.occurrence <= level, let stage = stages.first(where: { $0.wasReached && $0.prediction.times.isEmpty }) {
             mismatch = "\"\(Self.phrase(stage.stage))\" happened in none of \(runs.count) runs"

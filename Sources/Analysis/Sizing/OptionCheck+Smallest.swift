@@ -60,8 +60,14 @@ extension OptionCheck {
         for resource in [.workers] + SizedResource.ofWorker {
             if let size = today.sizes[resource] { adopt([resource: size], in: &best, isSaving: true) }
         }
+        // Halving the surplus takes few readings of a large cluster.
+        var (tooFew, enough): (Double, Double) = (today.sizes[.workers] ?? 0, best.change.sizes[.workers] ?? 0)
+        while enough - tooFew > Double(2 * max(2, zoneCount)) {
+            let middle: Double = ((tooFew + enough) / 2).rounded(.up)
+            if adopt([.workers: middle], in: &best, isSaving: true) { enough = middle } else { tooFew = middle }
+        }
         // Evenly filled zones may pass although one more worker does not.
-        var count: Double = (best.change.sizes[.workers] ?? 0) - 1
+        var count: Double = enough - 1
         var failures: Int = 0
         while count > today.sizes[.workers, default: 0], failures < max(1, zoneCount) {
             failures = adopt([.workers: count], in: &best, isSaving: true) ? 0 : failures + 1

@@ -21,19 +21,22 @@ package struct WorkerLosses: Sendable {
 
     /// - Parameter results: of the losses that were simulated; the rules alone judge the others.
     package init(_ state: ClusterState, _ results: [FaultResult]) {
-        func loss(_ fault: Fault) -> Loss { Loss(fault, state, results.first { $0.faults.contains(fault) }) }
-        losses = state.workers.map { loss(.loseWorker($0)) }
-        domains = state.domains.map { loss(.loseDomain($0)) }
+        // If the placement is unknown, the runs lose a different worker. They apply to another one only if the rules
+        // find no worker fatal.
+        let applicable: [FaultResult] = results.filter {
+            state.situations.isKnown || state.survivalProbability(of: $0.faults) == 1
+        }
+        func loss(_ fault: Fault, _ exact: Double) -> Loss {
+            Loss(fault, state, byRules: exact, applicable.first { $0.faults.contains(fault) })
+        }
+        let probabilities: [String: Double] = state.survivalProbabilities
+        losses = state.workers.map { loss(.loseWorker($0), probabilities[$0, default: 0]) }
+        domains = state.domains.map { loss(.loseDomain($0), state.survivalProbability(of: [.loseDomain($0)])) }
     }
 }
 
 extension WorkerLosses.Loss {
-    fileprivate init(_ fault: Fault, _ state: ClusterState, _ result: FaultResult?) {
-        let exact = state.survivalProbability(of: [fault])
-        // If the placement is unknown, the runs lose a different worker. They apply to this one only if the rules find
-        // no worker fatal.
-        let runsApply = state.situations.isKnown || result.map { state.survivalProbability(of: $0.faults) } == 1
-        let applicable = runsApply ? result : nil
+    fileprivate init(_ fault: Fault, _ state: ClusterState, byRules exact: Double, _ applicable: FaultResult?) {
         var survived = Estimate(exactly: exact)
         // The simulated rate replaces that of the rules only if it is significantly lower. Many figures are tested,
         // so the confidence is high.

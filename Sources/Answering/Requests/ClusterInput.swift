@@ -33,6 +33,7 @@ package struct ClusterInput: Sendable {
     /// The options for the paths. With `--chart`, they are part of the chart's word instead.
     private let deploying: DeployOptions
     private let traces = TraceCache()
+    private let parsed = ParsedFiles()
     /// Caches `draft()` for all copies. The key is `[paths, overrides]`, and the measurements.
     private let drafts = Memo<[[String]], InputDraft?>()
     private let plannedSteps = Memo<[[String]], StepOverrides.Planned>()
@@ -138,6 +139,7 @@ package struct ClusterInput: Sendable {
         input.demand = demand
         input.history = history
         input.traces = traces
+        input.parsed = parsed
         input.today = host.today
         return input
     }

@@ -143,7 +143,33 @@ extension ClusterState {
 
     /// The probability that the protocol's rules find no harm, over the placements that the scheduler may choose.
     package func survivalProbability(of faults: [Fault]) -> Double {
-        situations.probability { situation in faults.allSatisfy { harm(of: $0, in: situation) == nil } }
+        situations.probability { situation in
+            // All workers without a server are alike, so one of them is enough.
+            let used = Set<String?>(situation.workers + servers.map(\.worker.value))
+            var hasTriedSpare: Bool = false
+            return faults.allSatisfy { fault in
+                if case .loseWorker(let worker) = fault, !used.contains(worker) {
+                    if hasTriedSpare { return true }
+                    hasTriedSpare = true
+                }
+                return harm(of: fault, in: situation) == nil
+            }
+        }
+    }
+
+    /// The same probability for the loss of each worker. In one placement, all workers without a server are alike.
+    package var survivalProbabilities: [String: Double] {
+        var sums: [String: Double] = Dictionary(workers.map { ($0, 0) }) { first, _ in first }
+        for weighted in situations.all {
+            let situation: Situation = weighted.situation
+            let used = Set<String?>(situation.workers + servers.map(\.worker.value))
+            let survivesNoLoss: Bool = harm(in: situation) { _ in false } == nil
+            for worker in workers
+            where used.contains(worker) ? harm(of: .loseWorker(worker), in: situation) == nil : survivesNoLoss {
+                sums[worker]? += weighted.probability
+            }
+        }
+        return sums.mapValues { min(1, $0) }
     }
 
     /// A predicate for the numbers of the servers on these workers.

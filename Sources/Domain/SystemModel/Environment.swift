@@ -154,7 +154,7 @@ package struct Environment: Sendable {
 
     /// The event loop of one redis-server. CPU times were measured between the waits of idle 7.0.15 servers, on a
     /// virtual machine with two cores.
-    package struct Process: Sendable {
+    package struct Process: Sendable, Equatable {
         /// From a timer's due time (epoll's timeout is rounded up to the next ms) to its handler running.
         package var wakeUp = Distribution.lognormal(p50: 220_000, p99: 2.6e6)
         /// CPU time of one serverCron.
@@ -193,7 +193,7 @@ package struct Environment: Sendable {
     }
 
     /// A local disk under nodes.conf and the AOF.
-    package struct Disk: Sendable {
+    package struct Disk: Sendable, Equatable {
         /// open, write in place, close: a save without fsync.
         package var save = Distribution.lognormal(p50: 26_000, p99: 200_000)
         /// One fsync of a few KiB.
@@ -203,7 +203,7 @@ package struct Environment: Sendable {
     }
 
     /// The NFS server under all volumes.
-    package struct NFS: Sendable {
+    package struct NFS: Sendable, Equatable {
         /// Time to take in a byte: 1 MiB took 3.8 ms with no round trip (measured).
         package static let nanosecondsPerByte: Double = 3.3
         /// The bytes that one round trip of a large write carries. A measured 1 MiB took three, including its COMMIT.

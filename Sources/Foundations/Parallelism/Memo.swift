@@ -40,13 +40,16 @@ package struct Once<Value: Sendable>: Sendable {
 /// A `Once` for each of a few keys. Lookups take linear time.
 package final class Memo<Key: Equatable & Sendable, Value: Sendable>: Sendable {
     private let known = Mutex<[(key: Key, value: Once<Value>)]>([])
+    private let capacity: Int
 
-    package init() {}
+    /// - Parameter capacity: beyond this number of keys, the oldest is forgotten.
+    package init(capacity: Int = .max) { self.capacity = capacity }
 
     package func value<Failure>(for key: Key, _ compute: () throws(Failure) -> Value) throws(Failure) -> Value {
         let once = known.withLock { known in
             if let entry = known.first(where: { $0.key == key }) { return entry.value }
             let once = Once<Value>()
+            if known.count == capacity { known.removeFirst() }
             known.append((key, once))
             return once
         }

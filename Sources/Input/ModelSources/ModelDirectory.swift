@@ -22,8 +22,8 @@ package final class ModelDirectory {
 
     package static func read(_ input: ModelInput, _ log: DiagnosticLog) throws(ModelError) -> ModelDirectory {
         let patchFolders: [String] = PatchIndex.folders(among: input.paths)
-        let found = try FoundFiles(input, besides: patchFolders, log)
-        let chosen = ChosenFiles(found, log)
+        let stages: ParsedFiles.Stages = try input.parsed.stages(of: input, besides: patchFolders, log)
+        let (found, chosen): (FoundFiles, ChosenFiles) = (stages.found, stages.chosen)
         let overlaid = OverlaidFiles(chosen, in: input.context, log)
         if !found.manifests.exist, chosen.environment == nil, overlaid.listing == nil {
             refuseLoneInfo(among: overlaid.reports, log)

@@ -27,8 +27,9 @@ package struct ModelInput: Sendable {
     /// Sizing uses more directives than the simulation.
     package var isForSizing = false
     package var context = ReadingContext.none
-    /// Shared between readings of the same cluster, which only makes them quicker.
+    /// These are shared between readings of the same cluster, which only makes them quicker.
     package var traces = TraceCache()
+    package var parsed = ParsedFiles()
 
     package init(
         _ paths: [String], overrides: [String] = [], files: InputFiles = InputFiles(), patch: ModelPatch? = nil

@@ -12,7 +12,10 @@ struct ProcessCost {
 
     private struct Failure: Error, CustomStringConvertible { let description: String }
 
-    init(of program: String, _ arguments: [String]) throws {
+    /// The program was stopped at the time limit, so it needs more than `cpu`.
+    let wasStopped: Bool
+
+    init(of program: String, _ arguments: [String], limit: Duration = .seconds(3600)) throws {
         let output = try OpenFile.inMemory()
         let errors = try OpenFile.inMemory()
         let start = ContinuousClock.now
@@ -21,14 +24,15 @@ struct ProcessCost {
         var firstOutput: Double?
         var firstError: Double?
         let child = try Invocation([program] + arguments, .background).start(output: output, errors: errors)
-        let ending = child.wait(timeout: .seconds(3600)) {
+        let ending = child.wait(timeout: limit) {
             if firstOutput == nil, output.size > 0 { firstOutput = elapsed() }
             if firstError == nil, errors.size > 0 { firstError = elapsed() }
             return false
         }
         let end = elapsed()
         // A gate that fails or is undecided has given its answer too.
-        guard [0, 2, 3].contains(ending.status) else {
+        wasStopped = start.duration(to: .now) >= limit
+        guard wasStopped || [0, 2, 3].contains(ending.status) else {
             throw Failure(description: "\(program) ended with \(ending.status):\n\(errors.text())")
         }
         wall = end

@@ -4,6 +4,7 @@ let usage = """
     Usage: rehearse-bench [--rounds N] [--no-rivals] [--model-only] [--case WORD] [--check]
            rehearse-bench --nodes N [--rounds N]
            rehearse-bench --overview PROGRAM [--against OTHER] [--chart PATH] [--case WORD] [--check]
+           rehearse-bench --questions PROGRAM [--against OTHER] [--seed N] [--case WORD] [--check]
            rehearse-bench --watch PROGRAM [--check]
 
     Measures the event list's throughput per CPU second, and compares it with Cimba and SimPy on the same events. If
@@ -18,6 +19,8 @@ let usage = """
     --overview times that build of rehearse on clusters of 6 to 300 pods instead. --against also gives the times as
     fractions of those of another build.
     --chart adds the overview of that Helm chart, which needs helm.
+
+    --questions times each main question once, on drawn clusters of 6, 18, 60 and 200 pods with a workload.
 
     --watch measures the CPU and memory of that build's `watch` with 60 idle servers. It needs redis-server.
     """
@@ -35,7 +38,9 @@ var modelOnly = false
 var checksTargets = false
 var onlyCase: String?
 var nodes: Int?
-// The paths given with --overview, --against, --watch and --chart.
+var seed: UInt64 = 1
+// The paths given with --questions, --overview, --against, --watch and --chart.
+var asked: String?
 var program: String?
 var baseline: String?
 var watcher: String?
@@ -61,6 +66,14 @@ while let argument = arguments.popFirst() {
     case "--overview":
         guard let path = arguments.popFirst() else { stop("--overview takes a program\n\n\(usage)", status: 64) }
         program = path
+    case "--questions":
+        guard let path = arguments.popFirst() else { stop("--questions takes a program\n\n\(usage)", status: 64) }
+        asked = path
+    case "--seed":
+        guard let value = arguments.popFirst().flatMap({ UInt64($0) }) else {
+            stop("--seed takes a whole number\n\n\(usage)", status: 64)
+        }
+        seed = value
     case "--against":
         guard let path = arguments.popFirst() else { stop("--against takes a program\n\n\(usage)", status: 64) }
         baseline = path
@@ -94,11 +107,15 @@ if let nodes {
         stop("\(error)", status: 70)
     }
 }
-if program != nil || watcher != nil {
+if program != nil || watcher != nil || asked != nil {
     do {
         var targets = Targets()
         if let program {
             try OverviewBenchmark(program: program, baseline: baseline, root: root, chart: chart).run(
+                named: onlyCase, targets: &targets)
+        }
+        if let asked {
+            try QuestionBenchmark(program: asked, baseline: baseline, seed: seed).run(
                 named: onlyCase, targets: &targets)
         }
         if let watcher { try WatchBenchmark(program: watcher).run(targets: &targets) }

@@ -5,13 +5,16 @@ import SystemModel
 struct NewShards {
     private let model: SystemModel
     private let placement: [String?]
-    private let zones: [String?]
+    /// The number of each pod's worker and zone, which are quicker to compare than names.
+    private let workers: [Int?]
+    private let zones: [Int?]
 
     init(of model: SystemModel, placement: [String?]) {
         self.model = model
         self.placement = placement
         let domains = model.zones
-        zones = placement.map { worker in domains.first { $0.workers.contains(worker ?? "") }?.name }
+        workers = placement.map(placement.firstIndex)
+        zones = placement.map { worker in domains.firstIndex { $0.workers.contains(worker ?? "") } }
     }
 
     /// The pods that exist today keep their shards and roles as far as the new size allows. Each of the others goes
@@ -27,11 +30,17 @@ struct NewShards {
         var shards = Array(remaining.filter { !$0.isEmpty }.prefix(model.shape.masters))
         let kept = Set(shards.joined())
         var free = placement.indices.filter { !kept.contains($0) }
-        while shards.count < model.shape.masters, let master = take(from: &free, apartFrom: shards.map { $0[0] }) {
+        // Each new master adds to the overlaps, which would be slow to count again for every one.
+        var overlaps: [Int] = placement.indices.map { [masters = shards.map { $0[0] }] in overlap(of: $0, with: masters)
+        }
+        while shards.count < model.shape.masters, let master = Self.take(from: &free, least: { overlaps[$0] }) {
             shards.append([master])
+            for pod in free { overlaps[pod] += overlap(of: pod, with: [master]) }
         }
         for index in shards.indices {
-            while shards[index].count < size, let replica = take(from: &free, apartFrom: shards[index]) {
+            while shards[index].count < size,
+                let replica = Self.take(from: &free, least: { overlap(of: $0, with: shards[index]) })
+            {
                 shards[index].append(replica)
             }
         }
@@ -41,12 +50,12 @@ struct NewShards {
 
     /// The number of workers and zones that a pod shares with others.
     private func overlap(of pod: Int, with others: [Int]) -> Int {
-        others.count { placement[$0] == placement[pod] } + others.count { zones[pod] != nil && zones[$0] == zones[pod] }
+        others.count { workers[$0] == workers[pod] } + others.count { zones[pod] != nil && zones[$0] == zones[pod] }
     }
 
-    /// Removes and returns the first free pod that overlaps least with `others`.
-    private func take(from free: inout [Int], apartFrom others: [Int]) -> Int? {
-        let overlaps = free.map { overlap(of: $0, with: others) }
+    /// Removes and returns the first free pod with the least overlap.
+    private static func take(from free: inout [Int], least overlap: (Int) -> Int) -> Int? {
+        let overlaps: [Int] = free.map(overlap)
         return overlaps.min().flatMap(overlaps.firstIndex).map { free.remove(at: $0) }
     }
 

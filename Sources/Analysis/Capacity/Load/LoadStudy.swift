@@ -74,6 +74,9 @@ package struct LoadStudy {
         package let seconds: Double
     }
 
+    /// The usual runs of a search stop once its result is known within this fraction.
+    private static let precision: Double = 0.03
+
     package static let quantiles: [(name: String, p: Double)] = [
         ("p50", 0.5), ("p90", 0.9), ("p99", 0.99), ("p999", 0.999),
     ]
@@ -144,7 +147,9 @@ package struct LoadStudy {
                 return meetsExpectations(outcome)
             }
             factors.append(lastPassingStep.map(loads.between) ?? 0)
-            if runNumber > 0, Summary(factors)?.meanEstimate().interval.low ?? 0 > distant { break }
+            guard runNumber > 0, let mean = Summary(factors)?.meanEstimate() else { continue }
+            let isPrecise: Bool = runNumber >= 2 && mean.interval.low > (1 - Self.precision) * mean.value
+            if mean.interval.low > distant || isPrecise && runCount <= RequestForecast.usualRuns { break }
         }
         return Summary(factors).map { clampingInterval($0.meanEstimate(), 0, .infinity) }
     }
@@ -180,8 +185,7 @@ package struct LoadStudy {
     /// One run, with the children and the pauses weighted by the part of the time that they take.
     private func outcome(factor: Double, runNumber: Int) -> LoadOutcome {
         func simulate(_ setup: LoadSetup, seconds: Double) -> LoadOutcome {
-            var simulation = LoadSimulation(setup, factor: factor, seconds: seconds, seed: seed, runNumber: runNumber)
-            return simulation.run()
+            LoadRun(setup, factor: factor, seconds: seconds, seed: seed, runNumber: runNumber).outcome
         }
         var setup: LoadSetup = setup
         if factor != 1, let children = children?(factor) { setup.children = children }

@@ -7,6 +7,7 @@ package import Documents
 import Findings
 import ModelFile
 import ModelSources
+import Parallelism
 import Planning
 package import Requests
 import SavedText
@@ -63,10 +64,15 @@ package struct CapacityRequest {
             EndlessResync($0, model: model, months: months)
         }
         headline.endlessResync = resyncs.first
+        // The search and the schedule return to the same candidates.
+        let candidates = Memo<[String], SystemModel>(capacity: 64)
+        func candidate(_ words: [String]) throws -> SystemModel {
+            try candidates.value(for: words) { try read(adding: words, measured: measured).model }
+        }
         var purchase = Purchase.decide(
             basis.plan, months: months, isDecided: isDecided, events: study?.assessment, shouldStop: options.shouldStop
         ) { words in
-            basis.applied(to: try read(adding: words, measured: measured).model)
+            basis.applied(to: try candidate(words))
         }.map(basis.confirmed)
         if case .nothingNeeded = purchase, headline.outgrownEvent != nil || !resyncs.isEmpty {
             purchase = .nothingNeeded(smaller: nil)
@@ -82,8 +88,9 @@ package struct CapacityRequest {
             study: study, simulatesOnlyLosses: study != nil && isBrief && plan.limits.lacksMostMemory)
         if !isBrief, let purchase {
             report.growthCases = GrowthCases(
-                basis: basis, months: months, start: model.demand.asOf ?? loaded.today, shouldStop: options.shouldStop
-            ) { try read(adding: $0, measured: measured).model }.all(besides: purchase)
+                basis: basis, months: months, start: model.demand.asOf ?? loaded.today, shouldStop: options.shouldStop,
+                read: candidate
+            ).all(besides: purchase)
         }
         report.placementFix = report.fatalLoss.flatMap(fix(for:))
         let order = purchase.map {

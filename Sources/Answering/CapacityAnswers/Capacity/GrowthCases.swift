@@ -50,10 +50,12 @@ struct GrowthCases {
             failingEvents: [], breakingPoints: [])
         let first: LimitForecast? = plan.limits.byDate.first { $0.limit.kind != .eviction && $0.months != nil }
         let outcome: CapacityOrder.Outcome = text.order.outcome
+        let shards: OrderPart? = purchase.order?.schedule.flatMap(\.parts).last { $0.kind == .shards }
         return GrowthCase(
             growth: name, limit: first?.limit.subject.text, months: first?.months?.rounded(decimals: 3),
             outcome: outcome,
-            cure: outcome == .needed ? text.cures.first : nil)
+            cure: outcome == .needed ? text.cures.first : nil,
+            limitOfShards: outcome == .needed ? shards?.limits.first?.subject.text : nil)
     }
 }
 

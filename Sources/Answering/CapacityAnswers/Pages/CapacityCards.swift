@@ -92,7 +92,8 @@ struct CapacityCards {
         let isRed: Bool = plannedMonths > 0 && rows.contains { $0.tone == .down }
         let note: String =
             "A full bar is the workload that reaches the limit."
-            + (rows.contains { $0.tone == .warn } ? "  An orange limit causes no errors by itself." : "")
+            + (rows.contains { $0.tone == .warn }
+                ? " Nothing enforces an orange limit, so the cluster can exceed it." : "")
             + (isRed ? " A red limit causes errors within \(Phrase.months(plannedMonths))." : "")
         return BarChart(rows: rows, note: note, end: 1)
     }

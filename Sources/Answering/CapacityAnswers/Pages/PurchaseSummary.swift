@@ -37,7 +37,7 @@ struct PurchaseSummary {
                     ? "Low and high growth are half and one and a half times the stated rate."
                     : "Low and high growth are the ends of the forecast's range.")
                 + " Each column has sizes that last at least\(period)."
-                + (addsShardsInSomeCases ? " With more shards, each server can be smaller." : "")
+                + shardNote
         }
         return summary
     }
@@ -152,11 +152,15 @@ struct PurchaseSummary {
 
     // MARK: The table
 
-    private var addsShardsInSomeCases: Bool {
-        let adds: [Bool] = result.growthCases.map { growth in
-            growth.cure?.changes?.contains { $0.resource == SizedResource.shards.rawValue } == true
+    /// Explains why some columns have more shards than others.
+    private var shardNote: String {
+        let counts: [Double] = result.growthCases.map { growth in
+            growth.cure?.changes?.first { $0.resource == SizedResource.shards.rawValue }?.needed ?? 0
         }
-        return Set(adds).count > 1
+        guard let most = counts.max(), Set(counts).count > 1 else { return "" }
+        let limit: String? = zip(counts, result.growthCases).first { $0.0 == most }?.1.limitOfShards
+        return (limit.map { " The \($0) calls for the \(Int(most)) shards." } ?? "")
+            + " With more shards, each server can be smaller."
     }
 
     private var growthTable: Report.Table {
@@ -189,9 +193,8 @@ struct PurchaseSummary {
             }
             rows.append(["cost a year", OptionText.money(12 * today, of: result)] + added)
         } else if cases.contains(where: { $0.cure?.addedMemory ?? 0 > 0 }) {
-            rows.append(
-                ["added to all memory limits", ""]
-                    + cases.map { KubernetesUnits.approximate(max(0, $0.cure?.addedMemory ?? 0)) })
+            let added: [Double] = cases.map { $0.cure?.addedMemory ?? 0 }
+            rows.append(["added memory, in all", ""] + added.map { $0 > 0 ? KubernetesUnits.approximate($0) : "none" })
         }
         return Report.Table(
             header: ["", "today"] + cases.map { "\($0.growth.rawValue) growth" }, rows: rows, left: Set(0...4))
@@ -241,7 +244,7 @@ struct PurchaseSummary {
     private func costs(of option: CapacityCure) -> [String] {
         let memory: String =
             option.addedMemory > 0
-            ? "The memory limits rise by \(KubernetesUnits.approximate(option.addedMemory)) in all. " : ""
+            ? "The servers get \(KubernetesUnits.approximate(option.addedMemory)) more memory in all. " : ""
         let sentences: [String?] = [
             yearlyCost(of: option).map { "It \($0)." } ?? "\(memory)No prices were given.",
             option.seconds > 0

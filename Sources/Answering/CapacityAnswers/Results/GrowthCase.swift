@@ -1,4 +1,4 @@
-import Documents
+package import Documents
 
 /// The first limit and the order at one rate of growth.
 package struct GrowthCase: Codable, Sendable {
@@ -14,4 +14,6 @@ package struct GrowthCase: Codable, Sendable {
     package let outcome: CapacityOrder.Outcome
     /// The recommended option; nil unless it is needed within the planning period.
     package let cure: CapacityCure?
+    /// The subject of the limit that calls for its new shards; omitted if there is none.
+    @OmittedIfNil package private(set) var limitOfShards: String? = nil
 }

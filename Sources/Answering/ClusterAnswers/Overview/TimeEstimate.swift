@@ -27,7 +27,8 @@ struct TimeEstimate {
     }
 
     var sentence: String {
-        let range = "\(Self.rounded(seconds)) to \(Self.rounded(seconds * Self.slowCore))"
+        let (low, high): (String, String) = (Self.rounded(seconds), Self.rounded(seconds * Self.slowCore))
+        let range: String = low == high ? low : "\(low) to \(high)"
         return "The downtimes take roughly \(range) of CPU time, and a plan takes longer. Ctrl-C stops early."
     }
 

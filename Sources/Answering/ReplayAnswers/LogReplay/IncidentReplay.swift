@@ -52,7 +52,8 @@ package struct IncidentReplay {
         let origin: Moment = faults[0].origin
         let observed: [Stage: ClosedRange<Int64>] = incident.stages(since: origin)
         replay = StageReplay(
-            observed, faultWidth: nanoseconds(origin.latest - origin.earliest), model: model, scenario: scenario,
+            observed, faultWidth: nanoseconds(origin.latest - origin.earliest), seeksLoss: !incident.losses.isEmpty,
+            model: model, scenario: scenario,
             options: options)
         usesLoggedReturn = faults.contains { absence(of: $0) != nil }
         let transitions: [LogEntry] = logs.entries.during(incident.span.lowerBound, incident.span.upperBound + 500)

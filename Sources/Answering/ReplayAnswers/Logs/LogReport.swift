@@ -170,7 +170,7 @@ struct LogReport {
             downtime: .init(
                 measured: Double(downtime.likely), margin: margin, ended: downtime.hasEnded,
                 predicted: replay?.downtime.inResults),
-            pingsKnown: false, replications: replay == nil ? 0 : options.runCount,
+            pingsKnown: false, replications: replay?.downtime.runCount ?? 0,
             timingSurprise: replay?.timingSurprise.finite(decimals: 6), missing: [],
             stages: replayed == nil ? [] : stages(of: incident, replay), transitions: [],
             incident: details(of: incident, text, replayed))

@@ -54,7 +54,12 @@ package struct RunRequest {
         input.host.willSimulate(
             context: "It happened in scenario \(scenario.name) of \(input.name) with --seed \(seed).")
         let details = isDetailed ? RunEndDetails(loaded.model, scenario) : nil
-        let table = simulate(loaded.model, scenario, details)
+        var runCounts: RunCountPlan = runCounts
+        // Expectations are gates, which keep their confidence.
+        if hasDefaultRuns, expectations.isEmpty, scenario.expectations.isEmpty {
+            runCounts = RunCountPlan(runCount: SampleSize.runs(SampleSize(loaded.model).forecastRuns, of: scenario))
+        }
+        let table = simulate(loaded.model, scenario, runCounts, details)
         details?.keepFirst(table.count)
         guard let forecast = Forecast(table) else { throw Interrupted() }
         let scenarioExpectations = scenario.expectations.filter { !expectations.contains($0) }
@@ -63,7 +68,7 @@ package struct RunRequest {
             model: loaded.model, modelPath: input.arguments, scenario: scenario, overrides: input.overrides, seed: seed,
             forecast: forecast, table: table, verdicts: verdicts,
             precision: runCounts.reached(by: table),
-            envelope: envelope(of: loaded, scenario, runCount: table.count),
+            envelope: envelope(of: loaded, scenario, runCount: table.count, planned: runCounts.maximum),
             sensitivity: try studySensitivity(table, scenario, of: loaded))
         report.keys = loaded.demand?.keys.value
         report.writes = loaded.demand?.writes.value
@@ -161,9 +166,9 @@ package struct RunRequest {
     }
 
     /// The envelope lists everything that affects the numbers, which excludes threads and output formats.
-    private func envelope(of loaded: LoadedModel, _ scenario: Scenario, runCount: Int) -> ResultEnvelope {
+    private func envelope(of loaded: LoadedModel, _ scenario: Scenario, runCount: Int, planned: Int) -> ResultEnvelope {
         var arguments = input.arguments + ["--scenario", scenario.name]
-        if !hasDefaultRuns || runCount < runCounts.maximum { arguments += ["--runs", "\(runCount)"] }
+        if !hasDefaultRuns || runCount < planned { arguments += ["--runs", "\(runCount)"] }
         arguments += ["--seed", "\(seed)"] + (slo.map { ["--slo", $0] } ?? []) + risks.arguments
         arguments += expect.flatMap { ["--expect", $0] }
         if sensitivity { arguments.append("--sensitivity") }
@@ -184,7 +189,7 @@ package struct RunRequest {
     }
 
     private func simulate(
-        _ model: SystemModel, _ scenario: Scenario, _ details: RunEndDetails?
+        _ model: SystemModel, _ scenario: Scenario, _ runCounts: RunCountPlan, _ details: RunEndDetails?
     ) -> OutcomeTable {
         var bar = input.host.progress(total: runCounts.fixedCount, unit: "run")
         let table = OutcomeTable(capacity: runCounts.maximum, counted: Self.maxExaminedRuns)

@@ -10,7 +10,9 @@ struct RunCountOptions: ParsableArguments {
 
     @Option(
         name: .runs, parsing: .unconditional,
-        help: ArgumentHelp("The number of simulation runs, 1 to 10000000. (default: 1000)", valueName: "n"))
+        help: ArgumentHelp(
+            "The number of runs, 1 to 10000000. (default: 1000, or fewer for a large cluster or long packet loss)",
+            valueName: "n"))
     var runCount: Int?
 
     @Option(

@@ -213,13 +213,14 @@ struct PodNames {
     /// The pod whose id a command looks up: `$(redis-cli -h cache-0 cluster myid)`, or a search in CLUSTER NODES.
     func seat(ofID text: String) -> PodRoster.Seat? {
         let text = ShellText.plain(text)
-        let skipsOwnLine = text.contains(/(-v\w* |! ?\/)[^ ]*myself/)
-        if text.contains("myid") || text.contains("MYID") || (text.contains("myself") && !skipsOwnLine) {
+        let readsOwnLine: Bool = text.contains("myself") && !text.contains(/(-v\w* |! ?\/)[^ ]*myself/)
+        if text.contains("myid") || text.contains("MYID") || readsOwnLine {
             return seats(in: text).first
         }
         // The pod that is asked for its list need not be the one that the script picks from it.
-        let search = text.firstRange(of: /(?i)cluster nodes/).map { String(text[$0.upperBound...]) } ?? text
-        return seats(in: search).last
+        let lowercase: String = text.lowercased()
+        let skipped: Int = lowercase.firstRange(of: "cluster nodes").map { lowercase[..<$0.upperBound].count } ?? 0
+        return seats(in: String(text.dropFirst(skipped))).last
     }
 
     /// The pods that `create` is given; all of them in order if the hosts are known only at run time. Nil for other

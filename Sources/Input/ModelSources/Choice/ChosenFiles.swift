@@ -9,7 +9,7 @@ import SavedText
 ///
 /// `FoundFiles` supplies the candidates of each kind. A candidate's claim is its priority: named on the command line
 /// (`.named`), then having the standard file name (`.usual`), then recognised by content (`.found`).
-struct ChosenFiles {
+struct ChosenFiles: Sendable {
     private(set) var texts: FileTexts
     /// The objects that the cluster has or gets.
     private(set) var manifests: [YAMLNode] = []

@@ -11,7 +11,7 @@ enum Claim: Int, Comparable {
 }
 
 /// Candidate files of which only one can be used. The one with the highest priority wins.
-struct FileCandidates<Value> {
+struct FileCandidates<Value: Sendable>: Sendable {
     struct FileCandidate {
         var value: Value
         var path: String

@@ -4,7 +4,7 @@ import SavedText
 
 /// The first stage of reading files: all files of the input, sorted by kind. Nothing is chosen or interpreted yet.
 /// Only its initialisers change it, through the extensions in this folder.
-struct FoundFiles {
+struct FoundFiles: Sendable {
     /// The maximum number of files that are read from a directory.
     static let fileLimit: Int = 2000
 
@@ -26,7 +26,7 @@ struct FoundFiles {
     }
 
     /// The files of which a model has only one. `ChosenFiles` chooses among them.
-    struct Candidates {
+    struct Candidates: Sendable {
         var environments = FileCandidates<YAMLNode>()
         var configurations = FileCandidates<SourceFile>()
         var demands = FileCandidates<SourceFile>()

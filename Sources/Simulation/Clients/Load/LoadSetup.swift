@@ -4,7 +4,7 @@ import RedisCluster
 package import SystemModel
 
 /// The input of a load simulation: the busiest master and all servers that share its storage. In seconds and bytes.
-package struct LoadSetup: Sendable {
+package struct LoadSetup: Sendable, Equatable {
     /// A server and its load per second.
     package struct Server: Sendable, Equatable {
         package var reads: Double
@@ -17,7 +17,7 @@ package struct LoadSetup: Sendable {
     }
 
     /// The child processes that write the first server's snapshots and rewrite its AOF.
-    package struct Children: Sendable {
+    package struct Children: Sendable, Equatable {
         package var perSecond = 0.0
         /// How long each runs, and how long its fork stops the server.
         package var seconds = 0.0
@@ -51,7 +51,7 @@ package struct LoadSetup: Sendable {
     package var children = Children()
     package var process: Environment.Process
     package var hz: Double
-    /// Bus messages that a server reads in a second.
+    /// Bus messages that a server reads in a second, in steps of `packetStep`.
     package var packetsPerSecond: Double
     /// The number of servers whose child process writes a snapshot or rewrites the AOF throughout the run.
     package var rewriting: Int
@@ -71,12 +71,14 @@ package struct LoadSetup: Sendable {
         self.storage = storage
         self.process = process
         self.hz = hz
-        self.packetsPerSecond = packetsPerSecond
+        self.packetsPerSecond = (packetsPerSecond / Self.packetStep).rounded(.up) * Self.packetStep
         self.rewriting = rewriting
         self.snapshotRate = snapshotRate
         self.coreLimit = coreLimit
     }
 
+    /// So many messages a second take about 0.1 % of a core. Clusters that differ by less share their runs.
+    private static let packetStep: Double = 20
     /// A command that takes at least this long counts as a `Pause`, s.
     package static let shortestPause = 0.1
 

@@ -6,7 +6,7 @@ package import SystemModel
 /// Each turn of its event loop serves all round trips that are waiting. The cost of the turn is shared among them, so a
 /// request gets cheaper as the load grows. A thread can therefore be busy most of the time at a third of its
 /// throughput.
-package struct ServerThread: Sendable {
+package struct ServerThread: Sendable, Equatable {
     /// The cost of a turn, without its requests.
     package var turnTime: Double
     /// The cost of reading from one socket and replying on it, without the commands.

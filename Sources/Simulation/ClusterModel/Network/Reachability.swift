@@ -31,6 +31,9 @@ struct Reachability {
 
         var isGrey: Bool { drop?.isGrey ?? false }
 
+        /// No packet passes until it ends.
+        var dropsEverything: Bool { delay == nil && !isLossy && drop?.flapping == nil }
+
         /// It drops only some packets, so that each one needs its own fate.
         var isLossy: Bool { drop.map { $0.isGrey || $0.only != .all } ?? false }
 

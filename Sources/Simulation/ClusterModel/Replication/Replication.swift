@@ -63,7 +63,7 @@ extension ClusterSimulation {
         }
         switch links[p].state {
         case .connected: acknowledge(p, at: time)
-        case .connect: connectToSource(p, at: time)
+        case .connect: if !sleep.isAsleep || network.isFaultFree { connectToSource(p, at: time) }
         case .handshake, .failing, .waiting, .saving, .transfer:
             if isReceivingRDB(p, at: time) { links[p].since = time }
             if time - links[p].since > Int64.seconds(nodes[p].conf.replicationTimeoutSeconds) {

@@ -9,16 +9,20 @@ extension ClusterSimulation {
                 // With min-replicas-to-write, a master notices when such a replica's last acknowledgement is too old.
                 return links[p].acknowledgedTo < 0 || !wantsGoodReplicas(Int(links[p].acknowledgedTo))
             }
-            return hasSteadyLink(p) && !links[p].flow.isSource
+            return hangsThroughCut(p) || hasSteadyLink(p) && !links[p].flow.isSource
         }
     }
 
-    /// It replicates nobody, keeps failing to reach a dead master, or is in sync with a master whose pings come well
+    /// It replicates nobody, keeps failing to reach its master, or is in sync with a master whose pings come well
     /// within repl-timeout.
     private func hasSteadyLink(_ p: Int) -> Bool {
+        let master: Address = nodes[p].replication.following
+        if links[p].state != .off, isCutOff(p, from: master) {
+            return [.connect, .handshake, .failing].contains(links[p].state)
+        }
         switch links[p].state {
         case .off: return true
-        case .connect: return !hasLiveServer(at: nodes[p].replication.following)
+        case .connect: return !hasLiveServer(at: master)
         case .connected:
             guard let master = source(of: p), processes[master].state == .running, links[master].state == .off,
                 nodes[master].isMaster, processes[master].writesPausedUntil <= now, !links[p].hasUnread,

@@ -15,6 +15,8 @@ struct BusSleep {
     fileprivate(set) var endsAt = ClusterSimulation.never
     /// The last time that something happened which a server could notice.
     fileprivate var lastChange: Int64 = 0
+    /// The last time that a server changed its view.
+    fileprivate(set) var lastChangeOfView: Int64 = 0
     /// A `restCheck` event is pending.
     fileprivate var isCheckScheduled = false
 
@@ -55,6 +57,7 @@ extension ClusterSimulation {
     /// Call when a server has changed its view.
     func noteChangeOfView(_ observation: Observation, by p: Int) {
         if sleep.wouldSleep, !mayComeLate(observation, by: p) { sleep.missedChanges += 1 }
+        sleep.lastChangeOfView = events.now
         noteChange()
     }
 
@@ -90,7 +93,7 @@ extension ClusterSimulation {
     /// Until when no server has anything to learn or to decide, unless something happens; nil if one has now. Reading
     /// it catches up on the servers' quiet ticks.
     var endOfRest: Int64? {
-        guard network.isFaultFree else { return nil }
+        guard network.isFaultFree else { return endOfSettledCut }
         let end: Int64? = takesShortRests ? endOfShortRest : endOfFullRest
         return end == nil || awaitsMigration ? nil : end
     }
@@ -128,6 +131,7 @@ extension ClusterSimulation {
     /// - Parameter time: the instant to which the servers' pong times refer.
     func fallAsleep(asOf time: Int64) {
         sleep.since = time
+        if !network.isFaultFree { pauseConnectsThroughCut() }
         sleep.parksServers = isReplicationSteady
         for p in 0..<count where processes[p].state == .running { ensureTick(p) }
     }
@@ -144,7 +148,7 @@ extension ClusterSimulation {
         sleep.since = nil
         unparkServers()
         noteOffsets()
-        for p in 0..<count where processes[p].state == .running {
+        for p in 0..<count where processes[p].state == .running && !hangsThroughCut(p) {
             if processes[p].isolatedSince == nil { wakeServer(p, asleepSince: since) } else { ensureTick(p) }
         }
     }

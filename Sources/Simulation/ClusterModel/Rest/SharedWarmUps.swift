@@ -49,6 +49,9 @@ package final class SharedWarmUps: Sendable {
     private static let statesPerCluster = 8
     /// Consecutive runs use different idle clusters, so that small samples are independent and threads don't wait.
     private static let interleavedClusters = 16
+    /// Each run maps its servers to those of a state at random, so a larger cluster reuses its states once they have
+    /// this many servers in all.
+    private static let sampledServers: Int = 512
     private static let maxCachedBytes = 128 << 20
 
     package init() {}
@@ -65,7 +68,10 @@ package final class SharedWarmUps: Sendable {
         // 128 begins with cluster 16.
         let round = run / Self.interleavedClusters
         let (clusterGroup, stateIndex) = round.quotientAndRemainder(dividingBy: Self.statesPerCluster)
-        let clusterNumber = clusterGroup * Self.interleavedClusters + run % Self.interleavedClusters
+        var clusterNumber: Int = clusterGroup * Self.interleavedClusters + run % Self.interleavedClusters
+        if model.shape.nodes >= BusSleep.minServersForShortRests {
+            clusterNumber %= max(2, Self.sampledServers / model.shape.nodes)
+        }
         let conf = model.conf
         let key = Key(
             servers: model.shape.nodes, engine: model.engine, nodeTimeout: conf.nodeTimeout,

@@ -27,6 +27,10 @@ extension ClusterSimulation {
         if takesShortRests, case .kubernetes(_, let step, _) = event, step == .graceOver || step == .sandboxStopped {
             return false
         }
+        if case .replication(let p, _, let step) = event, sleep.isAsleep, !network.isFaultFree {
+            // A connect through the cut may have been ended.
+            return links[Int(p)].step == step
+        }
         return event.isChange
     }
 

@@ -14,16 +14,20 @@ extension ClusterSimulation {
     /// - Parameter quietTime: the time since any server has last changed its view, ns.
     func isInStalemate(quietTime: Int64) -> Bool {
         guard availability.any.isDown, network.isFaultFree else { return false }
-        for p in 0..<count where processes[p].state == .running {
+        // By then, failure reports have spread or expired, and no master delays its return to cluster_state:ok.
+        return isGossipSettled(haveTimersExpired: quietTime > longestNodeTimeout * 1_000_000)
+    }
+
+    /// Whether the servers form groups that know all about their own members, and have given up on all others.
+    func isGossipSettled(haveTimersExpired: Bool) -> Bool {
+        for p in 0..<count where processes[p].state == .running && !hangsThroughCut(p) {
             passQuietTicks(p, until: now)
             guard isIdle(p), nodes[p].hasNothingToDecide else { return false }
         }
-        // By then, failure reports have spread or expired, and no master delays its return to cluster_state:ok.
-        let haveTimersExpired = quietTime > longestNodeTimeout * 1_000_000
         var groups = [Group?](repeating: nil, count: count)
         for p in 0..<count where processes[p].state == .running {
             // An isolated server is in nobody's group, and wakes as soon as that changes.
-            guard processes[p].isolatedSince == nil else { continue }
+            guard processes[p].isolatedSince == nil, !hangsThroughCut(p) else { continue }
             guard haveTimersExpired || isAloneAndDown(p), let group = group(of: p) else { return false }
             groups[p] = group
         }
@@ -48,7 +52,7 @@ extension ClusterSimulation {
         var hasPFail = false
         for index in 1..<nodes[p].table.peers.count where nodes[p].table.peers[index].inUse {
             let peer = nodes[p].table.peers[index]
-            if peer.flags.has(.failing), !hasLiveServer(at: peer.address) {
+            if peer.flags.has(.failing), !hasLiveServer(at: peer.address) || isCutOff(p, from: peer.address) {
                 hasPFail = hasPFail || peer.flags.has(.pfail)
                 continue
             }

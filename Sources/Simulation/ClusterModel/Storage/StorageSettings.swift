@@ -3,8 +3,8 @@ package import RedisCluster
 package import SystemModel
 
 /// The volumes of a cluster, and the writes that their AOFs get.
-package struct StorageSettings: Sendable {
-    package struct Load: Sendable {
+package struct StorageSettings: Sendable, Equatable {
+    package struct Load: Sendable, Equatable {
         /// Per second.
         package var writes: Double
         package var bytesPerWrite: Double

@@ -49,6 +49,25 @@ struct IdleGossipTests {
         #expect(2 * samples[0].events < samples[1].events)
     }
 
+    /// Only the downtime after the cut can differ, and with NFS the servers behind it hang.
+    @Test("The end of a long cut", arguments: ["two-nodes-six-pods", "two-hosts", "valkey-three-zones"])
+    func longCut(name: String) throws {
+        let model: SystemModel = try ScratchModel(copyOf: name).read().model.underLoad
+        let steps = [Scenario.Step(at: 0, action: .cutNode(.workerOf(.masters(count: 1)), duration: 3_000_000_000_000))]
+        let scenario: Scenario = StandardFaults(model).scenario("cut", "", steps, horizon: 3_300_000_000_000)
+        let runs: Int = Self.runs / 10
+        let samples = try [true, false].map { skips in
+            let pool = SimulationPool(threads: 2, skipsIdleGossip: skips)
+            let effort = Effort(runCount: runs, seed: skips ? 1 : 2, pool: pool)
+            return (outcomes: try #require(effort.settledOutcomes(model, scenario)), events: pool.work.events)
+        }
+        for figure: (Outcome) -> Double in [\.anySlotOutage, \.writesLost, { Double($0.promotions) }] {
+            let distance: Double = Self.distance(samples[0].outcomes.map(figure), samples[1].outcomes.map(figure))
+            #expect(distance < 1.95 * (2 / Double(runs)).squareRoot())
+        }
+        #expect(2 * samples[0].events < samples[1].events)
+    }
+
     @Test("A rolling restart with a workload")
     func loadedRollout() throws { try compare(.rollingRestart, LoadedCluster(LoadedCluster.sized).model) }
 

@@ -56,6 +56,15 @@ struct BusRestTests {
         #expect(Self.missedChanges(loaded.model, try loaded.scenario(named: scenario, overrides: overrides)) == 0)
     }
 
+    @Test("During a long cut", arguments: ["two-hosts", "two-nodes-six-pods", "valkey-three-zones"])
+    func longCut(model: String) throws {
+        let loaded = try ModelReader.read(directory: Self.models.appending(path: model).path, overrides: [])
+        var scenario: Scenario = try loaded.scenario(named: "kill-master", overrides: [])
+        scenario.timeline = [.init(at: 0, action: .cutNode(.workerOf(.masters(count: 1)), duration: 2_000_000_000_000))]
+        scenario.horizon = 2_100_000_000_000
+        #expect(Self.missedChanges(loaded.model, scenario) == 0)
+    }
+
     /// Half of the runs have the short rests of a larger cluster.
     private static func missedChanges(_ model: SystemModel, _ scenario: Scenario) -> Int {
         let simulation = ClusterSimulation(model: model, scenario: scenario, seed: 1)

@@ -1,0 +1,49 @@
+import DiscreteEvent
+import Randomness
+import RedisCluster
+
+/// The bus also sleeps through the middle of a long cut, once each side has settled as in a `Stalemate`.
+///
+/// The servers then only repeat their connects to the other side. These are left out, and resume some minutes before
+/// the cut ends, so that they are in their usual rhythm by then.
+extension ClusterSimulation {
+    /// The least time that is simulated at each end of a cut, ns. It is longer than TCP's longest pause.
+    private static let settlingTime: Int64 = .seconds(300)
+
+    /// Until when the bus may sleep; nil if it may not.
+    var endOfSettledCut: Int64? {
+        let faults: [Reachability.Fault] = network.reachability.faults
+        let margin: Int64 = max(Self.settlingTime, 4 * longestNodeTimeout * 1_000_000)
+        guard let cutEnds = faults.map(\.until).min(), cutEnds > now + 2 * margin,
+            faults.allSatisfy({ $0.dropsEverything && now > $0.from + margin }),
+            now > sleep.lastChangeOfView + 2 * longestNodeTimeout * 1_000_000,
+            isGossipSettled(haveTimersExpired: true), isReplicationSteady
+        else { return nil }
+        guard cutEnds < Self.never else { return Self.never }
+        // Over hours, the servers' retries drift against the end of the cut.
+        var random: RandomStream = stream(.warmUp, 2)
+        return cutEnds - margin - Int64(random.uniform() * Double(margin / 2))
+    }
+
+    /// Whether a server waits for its volume until the cut ends. It takes no part in the gossip, or in the sleep.
+    func hangsThroughCut(_ p: Int) -> Bool {
+        guard !network.isFaultFree, let cutEnds = network.reachability.faults.map(\.until).min() else { return false }
+        return max(processes[p].busyUntil, processes[p].stalledUntil) >= cutEnds
+    }
+
+    /// Whether a cut separates a server from the one at an address.
+    func isCutOff(_ p: Int, from address: Address) -> Bool {
+        guard !network.isFaultFree, hasLiveServer(at: address) else { return false }
+        return network.cutUntil(p, network.addresses.resident(at: address), at: now) != nil
+    }
+
+    /// Ends the connects of replicas to masters behind the cut. They try again once the bus wakes.
+    func pauseConnectsThroughCut() {
+        for p in 0..<count where processes[p].state == .running && isCutOff(p, from: nodes[p].replication.following) {
+            guard links[p].state != .off, !hangsThroughCut(p) else { continue }
+            links[p].state = .connect
+            links[p].source = ReplicaLink.noSource
+            links[p].step &+= 1
+        }
+    }
+}
