@@ -31,6 +31,13 @@ package struct OrderPlan {
 
     package var hardware: OrderedHardware { OrderedHardware(for: option, today: today) }
 
+    /// The words of `what-if` for its shards and workers alone.
+    var layoutWords: [String] {
+        var change: SizeChange = option.change
+        change.sizes = change.sizes.filter { [.shards, .workers].contains($0.key) }
+        return change.words(for: today)
+    }
+
     /// Writes the whole folder or nothing, and returns the lines that describe it.
     ///
     /// - Throws: `NoSafeWay` if one plan can't make the change.

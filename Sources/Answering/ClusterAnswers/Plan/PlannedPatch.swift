@@ -70,6 +70,12 @@ package struct PlannedPatch {
             remarks = ["No single plan carries out the whole order: \(refusal.reason)."]
         }
         let patch = contents(of: folder)
+        if let order, let failure = reader.cost(of: fixes)?.failure {
+            let words: [String] = order.layoutWords + ["--patch", folder]
+            throw UsageError(
+                "--patch writes nothing, because today's pods can't be resized first: in the simulation, that rollout "
+                    + "fails (\(failure)). Begin with \(input.followUp("what-if", words))")
+        }
         if let options = reader.loaded.optionsMissing(for: patch.files.map(\.text).joined(separator: "\n")) {
             throw UsageError(
                 "--patch writes nothing, because the fix would contain a name that Helm has made up: "
@@ -106,12 +112,12 @@ package struct PlannedPatch {
         let supportingFiles = layout.files.filter { !layout.changedPaths.contains($0.path) } + [readme.file]
         let recoveryFiles = rollout.recovery.map { [$0.file(isRecovery: true)] } ?? []
         let allFiles = plan.folder(applying: filesToApply) + supportingFiles + recoveryFiles
-        return (allFiles, summary(of: folder, changedFiles, layout, rollout.steps))
+        return (allFiles, summary(of: folder, changedFiles, layout, rollout.steps, refusal: plan.refusal))
     }
 
-    private func summary(of folder: String, _ files: ChangedFiles, _ layout: PatchLayout, _ steps: FixRollout)
-        -> [String]
-    {
+    private func summary(
+        of folder: String, _ files: ChangedFiles, _ layout: PatchLayout, _ steps: FixRollout, refusal: String?
+    ) -> [String] {
         let changed = layout.changedPaths.joined(separator: ", ")
         var lines = [changed.isEmpty ? "\(folder): no file changes" : "\(folder): changed: \(changed)"]
         if files.values != nil {
@@ -132,7 +138,9 @@ package struct PlannedPatch {
         lines.append("To preview the result\(later == nil ? "" : " of all stages"): \(previewInstruction(for: folder))")
         let apply = "rehearse apply \(Phrase.shellQuoted(folder))"
         if !steps.recovery.isEmpty { lines.append("To end the outage, without a restart: \(apply) --recover") }
-        lines.append("To apply it: read \(folder)/\(PatchIndex.readmeName), and run \(apply)")
+        lines.append(
+            refusal.map { "rehearse apply refuses \(Phrase.shellQuoted(folder)): \($0)" }
+                ?? "To apply it: read \(folder)/\(PatchIndex.readmeName), and run \(apply)")
         return lines + (later?.instructions(for: input) ?? [])
     }
 

@@ -17,8 +17,8 @@ extension ClusterSimulation {
     /// within repl-timeout.
     private func hasSteadyLink(_ p: Int) -> Bool {
         let master: Address = nodes[p].replication.following
-        if links[p].state != .off, isCutOff(p, from: master) {
-            return [.connect, .handshake, .failing].contains(links[p].state)
+        if links[p].state != .off, isOutOfReach(p, of: master) {
+            return links[p].isConnecting
         }
         switch links[p].state {
         case .off: return true

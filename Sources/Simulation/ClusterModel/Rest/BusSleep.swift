@@ -121,11 +121,12 @@ extension ClusterSimulation {
         return true
     }
 
-    /// Whether a server has no pending work, shutdown or long wait. Work that waits for an RDB to load does not count.
+    /// Whether a server has no pending work, shutdown or long wait. Work that waits for an RDB to load does not count,
+    /// and nor does the volume of a server that a cut keeps all writes from.
     func isIdle(_ p: Int) -> Bool {
         (nodes[p].todo.isEmpty || isLoadingRDB(p)) && !processes[p].shutdownRequested
             && max(processes[p].busyUntil, processes[p].stalledUntil) <= now + Self.longWait
-            && !storage.mayDelayAppend(p, at: now)
+            && (!storage.mayDelayAppend(p, at: now) || !network.isFaultFree && !writesReach(p))
     }
 
     /// - Parameter time: the instant to which the servers' pong times refer.

@@ -31,19 +31,25 @@ extension ClusterSimulation {
         return max(processes[p].busyUntil, processes[p].stalledUntil) >= cutEnds
     }
 
-    /// Whether a cut separates a server from the one at an address.
-    func isCutOff(_ p: Int, from address: Address) -> Bool {
+    /// Whether the server at an address can't answer `p` until the cut ends.
+    func isOutOfReach(_ p: Int, of address: Address) -> Bool {
         guard !network.isFaultFree, hasLiveServer(at: address) else { return false }
-        return network.cutUntil(p, network.addresses.resident(at: address), at: now) != nil
+        let q: Int = network.addresses.resident(at: address)
+        return network.cutUntil(p, q, at: now) != nil || hangsThroughCut(q)
     }
 
     /// Ends the connects of replicas to masters behind the cut. They try again once the bus wakes.
     func pauseConnectsThroughCut() {
-        for p in 0..<count where processes[p].state == .running && isCutOff(p, from: nodes[p].replication.following) {
+        for p in 0..<count where processes[p].state == .running && isOutOfReach(p, of: nodes[p].replication.following) {
             guard links[p].state != .off, !hangsThroughCut(p) else { continue }
             links[p].state = .connect
             links[p].source = ReplicaLink.noSource
             links[p].step &+= 1
         }
     }
+}
+
+extension ReplicaLink {
+    /// Its master has yet to answer.
+    var isConnecting: Bool { state == .connect || state == .handshake || state == .failing }
 }

@@ -27,9 +27,9 @@ extension ClusterSimulation {
         if takesShortRests, case .kubernetes(_, let step, _) = event, step == .graceOver || step == .sandboxStopped {
             return false
         }
-        if case .replication(let p, _, let step) = event, sleep.isAsleep, !network.isFaultFree {
-            // A connect through the cut may have been ended.
-            return links[Int(p)].step == step
+        // A replica's connects change nothing while its master is out of reach.
+        if !network.isFaultFree, case .replication(let p, _, _) = event, links[Int(p)].isConnecting {
+            return !isOutOfReach(Int(p), of: nodes[Int(p)].replication.following)
         }
         return event.isChange
     }

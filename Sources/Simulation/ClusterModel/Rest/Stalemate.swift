@@ -52,7 +52,7 @@ extension ClusterSimulation {
         var hasPFail = false
         for index in 1..<nodes[p].table.peers.count where nodes[p].table.peers[index].inUse {
             let peer = nodes[p].table.peers[index]
-            if peer.flags.has(.failing), !hasLiveServer(at: peer.address) || isCutOff(p, from: peer.address) {
+            if peer.flags.has(.failing), !hasLiveServer(at: peer.address) || isOutOfReach(p, of: peer.address) {
                 hasPFail = hasPFail || peer.flags.has(.pfail)
                 continue
             }

@@ -5,6 +5,7 @@ import Planning
 import Requests
 import Rollouts
 import Runbook
+import SavedText
 import ScratchModels
 import Survival
 import Testing
@@ -49,6 +50,22 @@ struct OrderPlanTests {
     func largerWorkers() throws {
         let lines: [String] = try write([.workerMemory: 0x1p35, .memoryLimit: 0x1p34, .memoryRequest: 0x1p34])
         #expect(lines[0].contains("with workers of 32Gi") && lines[1].contains("restarts 6 pods"), "\(lines)")
+    }
+
+    @Test("If every resync is OOM-killed today, the shards come before any restart")
+    func overfullPods() throws {
+        let cluster = DrawnCluster(
+            workerMemory: "64Gi", memory: "62Gi", isApart: true, settings: ["data=135GB", "demand.writes=15k"])
+        try cluster.withInput { input in
+            var request = CapacityRequest(StudyOptions(input, runs: 2, seed: 1))
+            request.simulatesEvents = false
+            request.isBrief = true
+            let patch: PlannedPatch = try #require(try request.answer().answer.patch)
+            let folder = try ScratchModel()
+            let error: UsageError? = #expect(throws: UsageError.self) { try patch.write(to: folder.path + "/fix") }
+            #expect("\(try #require(error))".contains(/Begin with rehearse what-if .* shards=\d/))
+            #expect(!SourceFile.exists(folder.path + "/fix"))
+        }
     }
 
     @Test("A plan with only the sizes waits for the workers too")

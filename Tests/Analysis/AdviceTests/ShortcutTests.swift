@@ -1,0 +1,52 @@
+import Assessment
+import ModelFile
+import ModelSources
+import SavedText
+import ScratchModels
+import Survival
+import SystemModel
+import Testing
+
+@Suite("Shortcuts give the results of the long way")
+struct ShortcutTests {
+    @Test("Workers without a server are judged once")
+    func spareWorkers() throws {
+        for name in ["six-on-nfs", "two-nodes-six-pods", "sixteen-pods"] {
+            let state = ClusterState(try ScratchModel(copyOf: name).read().model)
+            let probabilities: [String: Double] = state.survivalProbabilities
+            for worker in state.workers {
+                #expect(
+                    probabilities[worker]
+                        == state.situations.probability {
+                            state.harm(of: .loseWorker(worker), in: $0) == nil
+                        }, "\(name) \(worker)")
+            }
+        }
+    }
+
+    @Test("Kept files hide neither an edit nor an error")
+    func parsedFiles() throws {
+        let scratch = try ScratchModel(copyOf: "sixteen-pods")
+        var input = ModelInput([scratch.path])
+        #expect(try ModelReader.read(input).model.shape.nodes == 16)
+        input.files.edited[scratch.path + "/cluster.yaml"] = "kind: [StatefulSet"
+        let first: ModelError? = #expect(throws: ModelError.self) { try ModelReader.read(input) }
+        let second: ModelError? = #expect(throws: ModelError.self) { try ModelReader.read(input) }
+        #expect(first == second)
+        input.files.edited = [:]
+        #expect(try ModelReader.read(input).model.shape.nodes == 16)
+    }
+
+    @Test("Long packet loss gets fewer runs, but no less time in all")
+    func longLoss() throws {
+        let model: SystemModel = try ScratchModel(copyOf: "two-hosts").read().model
+        func runs(minutes: Int64, loss: Double) -> Int {
+            var drop = PacketDrop()
+            drop.loss = loss
+            let action = Action.dropPackets(.masters(count: 1), drop, duration: minutes * 60_000_000_000)
+            return SampleSize.runs(100, of: StandardFaults(model).scenario("loss", action, horizon: 1))
+        }
+        #expect([1, 5, 20, 600].map { runs(minutes: $0, loss: 0.05) } == [100, 100, 25, 6])
+        #expect(runs(minutes: 600, loss: 1) == 100)
+    }
+}
