@@ -42,12 +42,12 @@ package struct SampleSize: Sendable {
     /// The default runs of `run`, which shows the tail of one event.
     package var forecastRuns: Int { max(100, min(1000, 1000 * 48 * 48 / max(1, servers * servers))) }
 
-    /// Each packet of a grey fault is simulated. A long one gets fewer runs than `usual`, but as much time in all as
-    /// one of five minutes, so a rare failure is as likely to be seen.
+    /// Each packet of a grey fault is simulated. A scenario of nothing else gets fewer runs than `usual` if it is long,
+    /// but as much time in all as one of five minutes.
     package static func runs(_ usual: Int, of scenario: Scenario) -> Int {
-        let durations: [Int64] = scenario.timeline.filter { $0.action.packetDrop?.isGrey == true }
-            .compactMap(\.action.duration)
-        let needed: Double = Double(usual) * 300e9 / max(300e9, Double(durations.max() ?? 0))
+        guard scenario.timeline.allSatisfy({ $0.action.packetDrop?.isGrey == true }) else { return usual }
+        let durations: [Int64] = scenario.timeline.map { min($0.action.duration ?? 0, scenario.horizon - $0.at) }
+        let needed: Double = Double(usual) * 300e9 / max(300e9, Double(durations.min() ?? 0))
         return min(usual, max(leastToCompare, Int(needed.rounded(.up))))
     }
 

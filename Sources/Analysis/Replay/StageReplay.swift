@@ -51,7 +51,8 @@ package struct StageReplay: Sendable {
                 Self.run(index, of: simulation)
             }
         }
-        let mayStop: Bool = model.shape.nodes > Self.maxServersOfSmallCluster && !seeksLoss
+        let mayStop: Bool =
+            model.shape.nodes > Self.maxServersOfSmallCluster && !seeksLoss && options.runCount <= Judgement.minRuns
         let firstCount: Int = mayStop ? min(Self.firstRuns, options.runCount) : options.runCount
         var results: [Run] = simulate(0..<firstCount)
         guard results.count == firstCount else { return nil }

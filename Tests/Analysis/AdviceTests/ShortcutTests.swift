@@ -40,13 +40,17 @@ struct ShortcutTests {
     @Test("Long packet loss gets fewer runs, but no less time in all")
     func longLoss() throws {
         let model: SystemModel = try ScratchModel(copyOf: "two-hosts").read().model
-        func runs(minutes: Int64, loss: Double) -> Int {
+        func runs(minutes: Int64, loss: Double, horizon: Int64 = .max / 2, freezes: Bool = false) -> Int {
             var drop = PacketDrop()
             drop.loss = loss
             let action = Action.dropPackets(.masters(count: 1), drop, duration: minutes * 60_000_000_000)
-            return SampleSize.runs(100, of: StandardFaults(model).scenario("loss", action, horizon: 1))
+            var scenario: Scenario = StandardFaults(model).scenario("loss", action, horizon: horizon)
+            if freezes { scenario.timeline.append(.init(at: 0, action: .freeze(.masters(count: 1), duration: 1))) }
+            return SampleSize.runs(100, of: scenario)
         }
         #expect([1, 5, 20, 600].map { runs(minutes: $0, loss: 0.05) } == [100, 100, 25, 6])
         #expect(runs(minutes: 600, loss: 1) == 100)
+        #expect(runs(minutes: 600, loss: 0.05, horizon: 30_000_000_000) == 100)
+        #expect(runs(minutes: 600, loss: 0.05, freezes: true) == 100)
     }
 }

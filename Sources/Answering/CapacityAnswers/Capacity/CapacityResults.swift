@@ -3,6 +3,7 @@ import ClusterAnswers
 import Documents
 import Statistics
 import SystemModel
+import Wording
 
 /// Converts the report to its JSON form, `CapacityResult`. Each helper copies and rounds one part; the fields and their
 /// units are documented on the result's types.
@@ -43,7 +44,20 @@ extension CapacityReport {
             losses: losses.map(load), unsolved: sizing == nil ? [] : unsolved, breakingPoints: eventLimits,
             failingEvents: failingEvents, placementFix: placementFix, history: history?.summary(months: months),
             order: order, cures: cures, growthCases: growthCases, defect: plan.model.model.defect?.rawValue,
+            restartRisk: plan.model.model.restartRisk?.clause, monthlyGrowth: monthlyGrowth,
             cache: cache, notes: notes, gate: gate, interrupted: isInterrupted, provenance: envelope.provenance)
+    }
+
+    private var monthlyGrowth: String? {
+        let (now, next): (Demand, Demand) = (plan.model.demand, plan.model.demand.after(months: 1))
+        let amounts: KeyValuePairs<String, KeyPath<Demand, Demand.Amount>> = [
+            "keys": \.keys, "reads": \.reads, "writes": \.writes,
+        ]
+        let clauses: [String] = amounts.compactMap { name, path in
+            let growth: Double = next[keyPath: path].value / now[keyPath: path].value - 1
+            return growth.isFinite && growth > 0 ? "the \(name) by \(Phrase.use(growth))" : nil
+        }
+        return clauses.isEmpty ? nil : "The expected growth raises \(Phrase.list(clauses)) a month."
     }
 
     /// Rounds a value for JSON; nil if it is missing or not finite.

@@ -53,7 +53,11 @@ struct CapacityPage {
                 "What should we order, and what else would do?", [cards.options, cards.sizes, unsolved],
                 details: [sizes.table]),
             Report.Question(
-                "How does the workload grow?", [Report.Section("", [.paragraph(demand)]), result.historySection],
+                "How does the workload grow?",
+                [
+                    Report.Section("", [demand, result.monthlyGrowth].compactMap(\.self).map { .paragraph($0) }),
+                    result.historySection,
+                ],
                 details: top.growth + trends),
             Report.Question(
                 "Which limits come next?", [cards.nearestLimits, cards.latency, cards.shards],

@@ -73,7 +73,7 @@ struct GrowthChart {
         }
         if let plannedMonths {
             chart.verticalRules.append(
-                LineChart.Mark(at: plannedMonths, text: "plan: \(calendar.label(plannedMonths))"))
+                LineChart.Mark(at: plannedMonths, text: "planned until \(calendar.label(plannedMonths))"))
         }
         chart.ticks = calendar.ticks(upTo: span)
         let legend = shown.map { curve, ink in (ink, curve.size.unit == .cores ? "main thread" : curve.size.name) }

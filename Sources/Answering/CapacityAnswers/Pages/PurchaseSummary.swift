@@ -33,8 +33,9 @@ struct PurchaseSummary {
             summary.table = limitTable
         } else {
             summary.tableNote =
-                (result.history == nil
-                    ? "Low and high growth are half and one and a half times the stated rate."
+                (result.monthlyGrowth.map { "\($0) " } ?? "")
+                + (result.history == nil
+                    ? "Low and high growth are half and one and a half times that."
                     : "Low and high growth are the ends of the forecast's range.")
                 + " Each column has sizes that last at least\(period)."
                 + shardNote
@@ -62,6 +63,7 @@ struct PurchaseSummary {
     /// The repair that must come before the resizing, in the imperative.
     private var prerequisite: String? {
         if result.defect != nil { return "repair its configuration" }
+        if result.restartRisk != nil, option?.changes?.isEmpty == false { return "correct its start script" }
         let isRestartFatal: Bool = option?.risk.hasSuffix(CureText.restartWarning) == true
         return isRestartFatal ? "make restarts safe: today it may not recover from one" : nil
     }
@@ -107,7 +109,8 @@ struct PurchaseSummary {
             result.header.roles?.outage, result.defect.map { "The cluster can't work as configured: \($0)." }, bounds,
         ]
         if prerequisite != nil, result.order?.outcome == .needed, let step = result.order?.schedule.first {
-            sentences.append("Then \(step.cure.order). That is due \(step.deadline).")
+            sentences.append(result.restartRisk.map { "Otherwise \($0)." })
+            sentences.append("After that repair, \(step.cure.order). That is due \(step.deadline).")
         }
         if let limit = firstLimit, result.outcome != .unknown, !limit.undecided {
             let when: String =
@@ -140,6 +143,14 @@ struct PurchaseSummary {
             ", and with half of that about \(Phrase.estimate($0.amount)) requests a second"
         }
         return "It holds up to \(KubernetesUnits.approximate(data.amount)) of data\(traffic ?? "")."
+    }
+
+    /// The scheduler reserves the requests, which can rise by more than the limits. In bytes, for all servers.
+    private func addedMemory(by option: CapacityCure) -> Double {
+        let request: ResourceSize? = option.changes?.first { $0.resource == SizedResource.memoryRequest.rawValue }
+        let servers = Double(result.servers.count)
+        let factor: Double = Double(option.shards) / Double(max(1, Set(result.servers.map(\.shard)).count))
+        return max(option.addedMemory, request.map { servers * (factor * $0.needed - ($0.today ?? 0)) } ?? 0)
     }
 
     /// Such as "adds 504 EUR a year"; nil without prices.
@@ -192,8 +203,7 @@ struct PurchaseSummary {
                 return "\(amount < 0 ? "-" : "+")\(OptionText.money(amount.magnitude, of: result))"
             }
             rows.append(["cost a year", OptionText.money(12 * today, of: result)] + added)
-        } else if cases.contains(where: { $0.cure?.addedMemory ?? 0 > 0 }) {
-            let added: [Double] = cases.map { $0.cure?.addedMemory ?? 0 }
+        } else if case let added = cases.map({ $0.cure.map(addedMemory) ?? 0 }), added.contains(where: { $0 > 0 }) {
             rows.append(["added memory, in all", ""] + added.map { $0 > 0 ? KubernetesUnits.approximate($0) : "none" })
         }
         return Report.Table(
@@ -211,7 +221,10 @@ struct PurchaseSummary {
         var blocks: [Report.Block] = []
         if let order = result.order, let option {
             let steps: [String] = order.schedule.map { "\($0.deadline.capitalizedFirst), \($0.cure.order)." }
-            let basis: String? = result.growthCases.isEmpty ? nil : "That is for the expected growth."
+            let high: Double = result.growthCases.last?.months ?? .infinity
+            let sooner: String =
+                high < order.schedule.first?.months ?? 0 ? ": with high growth, it is full \(calendar.when(high))" : ""
+            let basis: String? = result.growthCases.isEmpty ? nil : "That is for the expected growth\(sooner)."
             let lasts: String? = option.months.map { "The cluster then lasts \(calendar.until($0))." }
             let plan: String = (steps + [basis, lasts].compactMap(\.self)).joined(separator: " ")
             blocks.append(
@@ -243,14 +256,16 @@ struct PurchaseSummary {
 
     private func costs(of option: CapacityCure) -> [String] {
         let memory: String =
-            option.addedMemory > 0
-            ? "The servers get \(KubernetesUnits.approximate(option.addedMemory)) more memory in all. " : ""
+            addedMemory(by: option) > 0
+            ? "It takes \(KubernetesUnits.approximate(addedMemory(by: option))) more memory in all. " : ""
         let sentences: [String?] = [
             yearlyCost(of: option).map { "It \($0)." } ?? "\(memory)No prices were given.",
             option.seconds > 0
                 ? "The change takes \(RolloutResult.time(option.seconds)). Risk: \(option.risk)." : nil,
             option.slowerEvents.isEmpty
                 ? nil : "There is then more downtime from \(EventName.list(option.slowerEvents)).",
+            result.storage.nfs && option.changes?.contains { $0.resource == SizedResource.volume.rawValue } == true
+                ? "A larger claim adds no space on NFS, so check that the server's disk has room for it." : nil,
             option.leavesPodPending ? "A drain then leaves a pod Pending." : nil,
         ]
         return sentences.compactMap(\.self)

@@ -189,6 +189,10 @@ package struct CapacityResult: CommandResult {
     @OmittedIfEmpty package private(set) var growthCases: [GrowthCase] = []
     /// The mistake in the configuration that keeps the cluster from working, as a clause.
     @OmittedIfNil package private(set) var defect: String? = nil
+    /// The reason why a pod may not come back from a restart, as a clause.
+    @OmittedIfNil package private(set) var restartRisk: String? = nil
+    /// The growth in the next month, as a sentence; omitted if nothing grows.
+    @OmittedIfNil package private(set) var monthlyGrowth: String? = nil
     /// The answers for a cache; nil if the servers evict no keys.
     @OmittedIfNil package private(set) var cache: CacheSummary?
     /// Sentences on the margins, on cheaper numbers of shards, and on slow commands.

@@ -71,10 +71,14 @@ package struct PlannedPatch {
         }
         let patch = contents(of: folder)
         if let order, let failure = reader.cost(of: fixes)?.failure {
-            let words: [String] = order.layoutWords + ["--patch", folder]
+            let words: [String] = order.layoutWords
+            let advice: String =
+                words.isEmpty
+                ? "Run \(input.followUp("overview")) for the cause"
+                : "Begin with \(input.followUp("what-if", words + ["--patch", folder]))"
             throw UsageError(
                 "--patch writes nothing, because today's pods can't be resized first: in the simulation, that rollout "
-                    + "fails (\(failure)). Begin with \(input.followUp("what-if", words))")
+                    + "fails (\(failure)). \(advice)")
         }
         if let options = reader.loaded.optionsMissing(for: patch.files.map(\.text).joined(separator: "\n")) {
             throw UsageError(

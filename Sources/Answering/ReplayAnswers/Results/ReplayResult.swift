@@ -107,7 +107,7 @@ package struct ReplayResult: CommandResult {
     package let environment: String
     /// The random seed.
     package let seed: UInt64
-    /// The number of runs for each recording.
+    /// The number of runs for each recording. A typical incident in the logs of a large cluster may get fewer.
     package let replications: Int
     /// False if interrupted. `recordings` then has those that were finished.
     package let complete: Bool

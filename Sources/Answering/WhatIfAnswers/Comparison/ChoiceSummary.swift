@@ -53,6 +53,9 @@ struct ChoiceSummary {
         let impossible: [String] = notes.clusters.filter { $0.obstacle != nil }.map(names.name)
         let obstacles: [String] = [
             defect.map { "Today's cluster can't work as configured: \($0)." },
+            notes.clusters.lazy.compactMap(\.alternative?.restartRisk).first.map {
+                "Before any pod restarts, correct the start script, or \($0)."
+            },
             impossible.isEmpty
                 ? nil : "\(Phrase.list(impossible).capitalizedFirst) can't run: the section for engineers says why.",
         ].compactMap(\.self)

@@ -81,6 +81,8 @@ struct WhatIfPage {
     /// A comparison is never green: that nothing gets worse does not make a cluster healthy.
     private var tone: Tone {
         if result.clusters.allSatisfy({ $0.askedEvents.contains { $0.after.isDown == true } }) { return .down }
+        let chosen: [DiffResult.Figure] = result.clusters.filter { $0.alternative?.isChosen == true }.flatMap(\.figures)
+        if chosen.contains(where: { $0.kind == .event && $0.after.isDown == true }) { return .warn }
         // Among several alternatives, a bad one is only rejected.
         guard comparisons.allSatisfy({ $0.clusters.count == 1 }) else { return .neutral }
         if result.conditions.contains(where: { $0.verdict == .failed }) { return .warn }

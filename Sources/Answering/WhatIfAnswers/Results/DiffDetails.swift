@@ -137,6 +137,8 @@ extension DiffResult {
         @OmittedIfNil package private(set) var layout: ClusterOverview.Topology? = nil
         /// The mistake in today's configuration that keeps the cluster from working, as a clause.
         @OmittedIfNil package private(set) var defect: String? = nil
+        /// The reason why a pod of today's cluster may not come back from a restart, as a clause.
+        @OmittedIfNil package private(set) var restartRisk: String? = nil
         /// The downtime that `--slo` allows, in minutes per year.
         @OmittedIfNil package private(set) var allowedMinutes: Double? = nil
 

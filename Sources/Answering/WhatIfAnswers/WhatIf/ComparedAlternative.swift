@@ -1,8 +1,10 @@
 import ClusterAnswers
 import Documents
 import Indirection
+import ModelFile
 import PatchFolders
 import Statistics
+import SystemModel
 
 /// An alternative with its comparison. Only the advice or the plan is missing for its result.
 struct ComparedAlternative {
@@ -48,6 +50,7 @@ struct ComparedAlternative {
             remarks: caveats.remarks?.filter { !repeated.contains($0.text) }, peak: caveats.peak,
             layoutBefore: sides?.today.diffSide.overview.topology, layout: sides?.changed.diffSide.overview.topology,
             defect: sides?.today.diffSide.overview.defect,
+            restartRisk: sides?.today.report.loaded.model.restartRisk?.clause,
             allowedMinutes: sides?.today.diffSide.overview.slo.map {
                 ((1 - $0.target) * YearSummary.minutesPerYear).rounded(decimals: 2)
             })

@@ -115,7 +115,7 @@ enum Stylesheet {
         .worker{background:var(--background)}
         .area.down,.worker.down,.worker.warn{border:2px solid var(--tone)}
         .area>p,.worker>p{display:flex;flex-wrap:wrap;gap:.1rem .4rem;font-size:.8rem;font-weight:600}
-        .worker>p{font-weight:400}
+        .worker>p{font-weight:400}:is(.area,.worker)>p .badge{flex:0 1 auto;white-space:normal}
         .worker li{border:2px solid var(--first);border-radius:6px;padding:.1rem .4rem;margin-top:.25rem;\
         font-size:.8rem;overflow-wrap:anywhere}
         .worker .master{background:var(--first);color:var(--background)}
@@ -148,6 +148,7 @@ enum Stylesheet {
         @media print{html{font-size:12px}body{font-size:1rem}main{padding:0}\
         .replay,.copy,nav,details.fold:not([open],.result),.events details:not([open]){display:none}\
         .half,.third,.two-thirds,.events>li,.fixes>li,.tiles,.bars li,tr{break-inside:avoid}h2{break-after:avoid}\
+        .answer,.answer dl{display:block}.answer dt{float:left}.answer dd{margin:0 0 .35rem 5rem}\
         .table{overflow:visible}td.n{white-space:normal}td,th{overflow-wrap:break-word}}
         """
 

@@ -10,12 +10,16 @@ extension ClusterSimulation {
     /// The least time that is simulated at each end of a cut, ns. It is longer than TCP's longest pause.
     private static let settlingTime: Int64 = .seconds(300)
 
+    /// After a shorter cut, the phase of the retries is not yet random, which shifts the recovery by about 0.2 s.
+    private static let shortestCut: Int64 = .seconds(3600)
+
     /// Until when the bus may sleep; nil if it may not.
     var endOfSettledCut: Int64? {
         let faults: [Reachability.Fault] = network.reachability.faults
         let margin: Int64 = max(Self.settlingTime, 4 * longestNodeTimeout * 1_000_000)
         guard let cutEnds = faults.map(\.until).min(), cutEnds > now + 2 * margin,
-            faults.allSatisfy({ $0.dropsEverything && now > $0.from + margin }),
+            faults.allSatisfy({ $0.dropsEverything && now > $0.from + margin && $0.until - $0.from > Self.shortestCut }
+            ),
             now > sleep.lastChangeOfView + 2 * longestNodeTimeout * 1_000_000,
             isGossipSettled(haveTimersExpired: true), isReplicationSteady
         else { return nil }

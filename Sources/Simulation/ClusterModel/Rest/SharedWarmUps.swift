@@ -47,7 +47,7 @@ package final class SharedWarmUps: Sendable {
     /// The states of a larger cluster would take too much memory.
     static let maxServers = 400
     private static let statesPerCluster = 8
-    /// Consecutive runs use different idle clusters, so that small samples are independent and threads don't wait.
+    /// Consecutive runs use up to this many idle clusters in turn, so that small samples vary and threads seldom wait.
     private static let interleavedClusters = 16
     /// Each run maps its servers to those of a state at random, so a larger cluster reuses its states once they have
     /// this many servers in all.

@@ -50,11 +50,11 @@ struct IdleGossipTests {
     }
 
     /// Only the downtime after the cut can differ, and with NFS the servers behind it hang.
-    @Test("The end of a long cut", arguments: ["two-nodes-six-pods", "two-hosts", "valkey-three-zones"])
+    @Test("The end of a long cut", arguments: ["two-nodes-six-pods", "two-hosts", "three-shards"])
     func longCut(name: String) throws {
         let model: SystemModel = try ScratchModel(copyOf: name).read().model.underLoad
-        let steps = [Scenario.Step(at: 0, action: .cutNode(.workerOf(.masters(count: 1)), duration: 3_000_000_000_000))]
-        let scenario: Scenario = StandardFaults(model).scenario("cut", "", steps, horizon: 3_300_000_000_000)
+        let steps = [Scenario.Step(at: 0, action: .cutNode(.workerOf(.masters(count: 1)), duration: 4_000_000_000_000))]
+        let scenario: Scenario = StandardFaults(model).scenario("cut", "", steps, horizon: 4_300_000_000_000)
         let runs: Int = Self.runs / 10
         let samples = try [true, false].map { skips in
             let pool = SimulationPool(threads: 2, skipsIdleGossip: skips)

@@ -121,7 +121,9 @@ struct BrowserTests {
 
     /// The pinned results that have a summary. One of them has six designs with long names.
     private func summaries() throws -> [ResultFile] {
-        let names: [String] = ["overview", "run-events", "run-pod", "capacity", "what-if-designs", "replay"]
+        let names: [String] = [
+            "overview", "run-events", "run-pod", "capacity", "what-if-designs", "replay", "overview-manifests",
+        ]
         return try names.map { try Samples.shippedResult(Samples.answers.appending(path: "\($0).json")) }
     }
 

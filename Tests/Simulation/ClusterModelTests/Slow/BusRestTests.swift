@@ -60,8 +60,8 @@ struct BusRestTests {
     func longCut(model: String) throws {
         let loaded = try ModelReader.read(directory: Self.models.appending(path: model).path, overrides: [])
         var scenario: Scenario = try loaded.scenario(named: "kill-master", overrides: [])
-        scenario.timeline = [.init(at: 0, action: .cutNode(.workerOf(.masters(count: 1)), duration: 2_000_000_000_000))]
-        scenario.horizon = 2_100_000_000_000
+        scenario.timeline = [.init(at: 0, action: .cutNode(.workerOf(.masters(count: 1)), duration: 4_000_000_000_000))]
+        scenario.horizon = 4_100_000_000_000
         #expect(Self.missedChanges(loaded.model, scenario) == 0)
     }
 

@@ -106,7 +106,7 @@ struct OverviewSummary {
             cluster.missing.isEmpty ? " unless failures are more frequent than usual" : " if the assumptions below hold"
         let verdict: String? = cluster.slo.map { slo in
             guard year.availability >= slo.target else { return ", which still misses the target" }
-            return ", which meets the target\(isInDoubt ? condition : "")"
+            return ", which meets the target of \(YearFormat.target(slo.target))\(isInDoubt ? condition : "")"
         }
         return "We then expect \(YearFormat.time(minutes: year.downtimeMinutes)) a year\(verdict ?? "")."
     }
@@ -153,7 +153,7 @@ struct OverviewSummary {
         guard let months = growth.months, months <= 12 else { return nil }
         let when: String = PlanCalendar(start: growth.asOf.flatMap(CivilDate.init)).when(months)
         return
-            "The workload outgrows the \(growth.what) "
+            "With today's sizes, the workload outgrows the \(growth.what) "
             + "\(when)\(growth.enforced == false ? ", and then fills the disk behind it" : "")."
     }
 
