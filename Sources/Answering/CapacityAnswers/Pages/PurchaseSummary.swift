@@ -87,7 +87,7 @@ struct PurchaseSummary {
         let subject: String =
             switch limit.name.prefix(while: { $0 != "." }) {
             case "memory": "memory"
-            case "storage" where limit.unit == .bytes: "disk space"
+            case "storage" where limit.unit == .bytes: limit.kind == .hard ? "disk space" : "its share of the disk"
             case "cpu": "throughput"
             case "resync": "buffer space"
             case "clients": "connections"
@@ -184,8 +184,8 @@ struct PurchaseSummary {
         ]
         if sizes.isEmpty || cases.contains(where: { $0.cure == nil }) {
             rows.append(
-                ["order", ""]
-                    + cases.map { $0.cure != nil ? "yes" : $0.outcome == .nothingHelps ? "no size helps" : "none" })
+                ["new sizes are needed", ""]
+                    + cases.map { $0.cure != nil ? "yes" : $0.outcome == .nothingHelps ? "no size helps" : "no" })
         }
         for name in sizes.map(\.name).distinct {
             let today: String? = sizes.first { $0.name == name }.flatMap { size in
@@ -223,10 +223,11 @@ struct PurchaseSummary {
             let steps: [String] = order.schedule.map { "\($0.deadline.capitalizedFirst), \($0.cure.order)." }
             let high: Double = result.growthCases.last?.months ?? .infinity
             let sooner: String =
-                high < order.schedule.first?.months ?? 0 ? ": with high growth, it is full \(calendar.when(high))" : ""
+                high < order.schedule.first?.months ?? 0
+                ? ": with high growth, today's cluster is full \(calendar.when(high))" : ""
             let basis: String? = result.growthCases.isEmpty ? nil : "That is for the expected growth\(sooner)."
             let lasts: String? = option.months.map { "The cluster then lasts \(calendar.until($0))." }
-            let plan: String = (steps + [basis, lasts].compactMap(\.self)).joined(separator: " ")
+            let plan: String = (steps + [lasts, basis].compactMap(\.self)).joined(separator: " ")
             blocks.append(
                 order.outcome == .needed
                     ? .line(lead: "We recommend: ", plan) : .line(lead: "Optional, or for later: ", order.summary))
@@ -248,7 +249,9 @@ struct PurchaseSummary {
             result.cache?.fitsWhenFull == false
                 ? "With today's sizes, a server with a full cache can be killed." : nil,
             result.cache?.months.map {
-                $0 > 0 ? "The cache begins to evict keys \(calendar.when($0))." : "The cache is full, and evicts keys."
+                $0 > 0
+                    ? "With today's sizes, the cache begins to evict keys \(calendar.when($0)), and goes on working."
+                    : "The cache is full, and evicts keys."
             },
         ].compactMap(\.self)
         return blocks + (risks.isEmpty ? [] : [.line(lead: "What is left. ", risks.joined(separator: " "))])

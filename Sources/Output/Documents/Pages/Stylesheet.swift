@@ -148,7 +148,7 @@ enum Stylesheet {
         @media print{html{font-size:12px}body{font-size:1rem}main{padding:0}\
         .replay,.copy,nav,details.fold:not([open],.result),.events details:not([open]){display:none}\
         .half,.third,.two-thirds,.events>li,.fixes>li,.tiles,.bars li,tr{break-inside:avoid}h2{break-after:avoid}\
-        .answer,.answer dl{display:block}.answer dt{float:left}.answer dd{margin:0 0 .35rem 5rem}\
+        .answer,.answer dl{display:block}.answer dt{float:left}.answer dd{display:block;margin:0 0 .35rem 5rem}\
         .table{overflow:visible}td.n{white-space:normal}td,th{overflow-wrap:break-word}}
         """
 

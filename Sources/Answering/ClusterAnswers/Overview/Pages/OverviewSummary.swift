@@ -90,13 +90,16 @@ struct OverviewSummary {
             return (fix.brief ?? fix.title).replacing(/\s\(CLUSTER [^)]*\)/, with: "")
                 + (marks.isEmpty ? "" : " (\(marks.joined(separator: ", ")))")
         }
-        let left: [String] = risks + [capacity].compactMap(\.self)
-        return [
+        let remarks: KeyValuePairs<String, [String]> = [
+            "Take care. ": plan.mainCautions, "What is left. ": risks,
+            "Capacity before this plan. ": [capacity].compactMap(\.self),
+        ]
+        let blocks: [Report.Block] = [
             .line(
                 lead: "We recommend this plan. ", [gain(of: plan), urgency].compactMap(\.self).joined(separator: " ")),
             .list(steps), .line(lead: "Cost. ", cost(of: plan).joined(separator: " ")),
-        ] + (plan.mainCautions.isEmpty ? [] : [.line(lead: "Take care. ", plan.mainCautions.joined(separator: " "))])
-            + (left.isEmpty ? [] : [.line(lead: "What is left. ", left.joined(separator: " "))])
+        ]
+        return blocks + remarks.filter { !$1.isEmpty }.map { .line(lead: $0, $1.joined(separator: " ")) }
     }
 
     private func gain(of plan: PlanSummary) -> String? {
@@ -153,7 +156,7 @@ struct OverviewSummary {
         guard let months = growth.months, months <= 12 else { return nil }
         let when: String = PlanCalendar(start: growth.asOf.flatMap(CivilDate.init)).when(months)
         return
-            "With today's sizes, the workload outgrows the \(growth.what) "
+            "The workload outgrows the \(growth.what) "
             + "\(when)\(growth.enforced == false ? ", and then fills the disk behind it" : "")."
     }
 
