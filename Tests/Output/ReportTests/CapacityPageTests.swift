@@ -77,7 +77,7 @@ struct CapacityPageTests {
     func growth() throws {
         var result = try sizing()
         let dated = try card("Growth against the limits", of: result)
-        for part in ["<polyline", "first limit: Jul 2031", "plan: Jan 2032", ">Jul 2031<"] {
+        for part in ["<polyline", "first limit: Jul 2031", "planned until Jan 2032", ">Jul 2031<"] {
             #expect(dated.contains(part), "\(part)")
         }
         result = try result.setting("summary.start", to: String?.none)

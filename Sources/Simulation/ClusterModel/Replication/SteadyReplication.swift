@@ -18,7 +18,7 @@ extension ClusterSimulation {
     private func hasSteadyLink(_ p: Int) -> Bool {
         let master: Address = nodes[p].replication.following
         if links[p].state != .off, isOutOfReach(p, of: master) {
-            return links[p].isConnecting
+            return isConnecting(p)
         }
         switch links[p].state {
         case .off: return true
@@ -31,6 +31,19 @@ extension ClusterSimulation {
             let pingPeriod = nodes[master].conf.replicationPingPeriodSeconds
             return pingPeriod > 0 && 2 * pingPeriod < nodes[p].conf.replicationTimeoutSeconds
         case .handshake, .failing, .waiting, .saving, .transfer, .loading, .ended: return false
+        }
+    }
+
+    /// Whether a replica's master has yet to answer its connect.
+    func isConnecting(_ p: Int) -> Bool { [.connect, .handshake, .failing].contains(links[p].state) }
+
+    /// Ends the connects of replicas to masters behind the cut. They try again once the bus wakes.
+    func pauseConnectsThroughCut() {
+        for p in 0..<count where processes[p].state == .running && isOutOfReach(p, of: nodes[p].replication.following) {
+            guard links[p].state != .off, !hangsThroughCut(p) else { continue }
+            links[p].state = .connect
+            links[p].source = ReplicaLink.noSource
+            links[p].step &+= 1
         }
     }
 

@@ -41,19 +41,4 @@ extension ClusterSimulation {
         let q: Int = network.addresses.resident(at: address)
         return network.cutUntil(p, q, at: now) != nil || hangsThroughCut(q)
     }
-
-    /// Ends the connects of replicas to masters behind the cut. They try again once the bus wakes.
-    func pauseConnectsThroughCut() {
-        for p in 0..<count where processes[p].state == .running && isOutOfReach(p, of: nodes[p].replication.following) {
-            guard links[p].state != .off, !hangsThroughCut(p) else { continue }
-            links[p].state = .connect
-            links[p].source = ReplicaLink.noSource
-            links[p].step &+= 1
-        }
-    }
-}
-
-extension ReplicaLink {
-    /// Its master has yet to answer.
-    var isConnecting: Bool { state == .connect || state == .handshake || state == .failing }
 }

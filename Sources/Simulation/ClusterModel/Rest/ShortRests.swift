@@ -28,7 +28,7 @@ extension ClusterSimulation {
             return false
         }
         // A replica's connects change nothing while its master is out of reach.
-        if !network.isFaultFree, case .replication(let p, _, _) = event, links[Int(p)].isConnecting {
+        if !network.isFaultFree, case .replication(let p, _, _) = event, isConnecting(Int(p)) {
             return !isOutOfReach(Int(p), of: nodes[Int(p)].replication.following)
         }
         return event.isChange
