@@ -70,15 +70,9 @@ package struct PlannedPatch {
             remarks = ["No single plan carries out the whole order: \(refusal.reason)."]
         }
         let patch = contents(of: folder)
-        if let order, let failure = reader.cost(of: fixes)?.failure {
-            let words: [String] = order.layoutWords
-            let advice: String =
-                words.isEmpty
-                ? "Run \(input.followUp("overview")) for the cause"
-                : "Begin with \(input.followUp("what-if", words + ["--patch", folder]))"
-            throw UsageError(
-                "--patch writes nothing, because today's pods can't be resized first: in the simulation, that rollout "
-                    + "fails (\(failure)). \(advice)")
+        var advice: [String] = []
+        if let words = order?.layoutWords, !words.isEmpty, reader.cost(of: fixes)?.failure != nil {
+            advice = ["Begin with \(input.followUp("what-if", words + ["--patch", "shards-first"]))"]
         }
         if let options = reader.loaded.optionsMissing(for: patch.files.map(\.text).joined(separator: "\n")) {
             throw UsageError(
@@ -86,7 +80,7 @@ package struct PlannedPatch {
                     + "render the chart with \(options)")
         }
         try PatchFolder(path: folder).write(patch.files)
-        return remarks + patch.summary
+        return remarks + patch.summary + advice
     }
 
     /// The files of the folder, and the lines that describe them. This simulates the rollout, unless its cost is

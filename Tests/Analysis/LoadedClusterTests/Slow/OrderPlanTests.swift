@@ -5,7 +5,6 @@ import Planning
 import Requests
 import Rollouts
 import Runbook
-import SavedText
 import ScratchModels
 import Survival
 import Testing
@@ -62,9 +61,9 @@ struct OrderPlanTests {
             request.isBrief = true
             let patch: PlannedPatch = try #require(try request.answer().answer.patch)
             let folder = try ScratchModel()
-            let error: UsageError? = #expect(throws: UsageError.self) { try patch.write(to: folder.path + "/fix") }
-            #expect("\(try #require(error))".contains(/Begin with rehearse what-if .* shards=\d/))
-            #expect(!SourceFile.exists(folder.path + "/fix"))
+            let text: String = try withExtendedLifetime(folder) { try patch.write(to: folder.path + "/fix") }.joined()
+            #expect(text.contains("rehearse apply refuses") && !text.contains("To apply it"), "\(text)")
+            #expect(text.contains(/Begin with rehearse what-if .* shards=\d/))
         }
     }
 

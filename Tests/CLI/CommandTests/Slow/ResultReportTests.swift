@@ -100,7 +100,8 @@ struct ResultReportTests {
         let reported = try report(of: result)
         let order = try #require((reported.json["order"] as? [String: Any])?["summary"] as? String)
         let purchase: String = MarkdownText.escaped(String(order.prefix { $0 != "." }))
-        #expect(reported.page.contains("**The cluster runs out of disk space in December 2027. \(purchase).**"))
+        let verdict: String = "The cluster runs out of its share of the disk in December 2027."
+        #expect(reported.page.contains("**\(verdict) \(purchase).**"))
         #expect(order.split(separator: ". ").allSatisfy(reported.page.contains) && reported.page.contains("is AT RISK"))
         let terminal = result.markdown(isWide: true)
         for server in try reported.list("servers") {
