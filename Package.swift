@@ -270,8 +270,8 @@ let package = Package(
             "Alternatives",
             [
                 "Capacity", "Dataset", "DiscreteEvent", "InputFields", "Kubernetes", "Manifests", "ModelFile",
-                "ModelSources", "Patching", "PodAnalysis", "RedisCluster", "Runbook", "SavedText", "Settings",
-                "SystemModel", "Wording",
+                "ModelSources", "Parallelism", "Patching", "PodAnalysis", "RedisCluster", "Runbook", "SavedText",
+                "Settings", "SystemModel", "Wording",
             ]),
         // Runs on all cores, with summaries and forecasts.
         module(

@@ -4,6 +4,7 @@ import InputFields
 import Manifests
 package import ModelFile
 package import ModelSources
+import Parallelism
 import RedisCluster
 package import SavedText
 import Settings
@@ -90,11 +91,27 @@ package enum AlternativeReader {
     ///
     /// Words are evaluated on the cluster that all keys describe, wherever these are on the command line. If a word and
     /// a key set the same value, the word wins, unless the key comes after the last word.
-    package static func draft(for input: ModelInput) throws(ModelError) -> InputDraft? {
-        try draft(for: input, isResizedLater: false)
+    ///
+    /// - Parameter bases: keeps the clusters on which words are evaluated, for inputs that differ only in their options.
+    package static func draft(for input: ModelInput, reusing bases: Bases = Bases()) throws(ModelError) -> InputDraft? {
+        try draft(for: input, isResizedLater: false, bases)
     }
 
-    private static func draft(for input: ModelInput, isResizedLater: Bool) throws(ModelError) -> InputDraft? {
+    /// Clusters by their `--set` options, and by the names of the words that follow.
+    package struct Bases: Sendable {
+        fileprivate struct Key: Equatable {
+            let overrides: [String]
+            let words: [String]
+        }
+
+        fileprivate let known = Memo<Key, LoadedModel>(capacity: 8)
+
+        package init() {}
+    }
+
+    private static func draft(for input: ModelInput, isResizedLater: Bool, _ bases: Bases) throws(ModelError)
+        -> InputDraft?
+    {
         let translatable = input.overrides.compactMap(Option.init)
         // If there are words, this call translates only those, and the recursive call below translates the keys.
         let options = translatable.contains(where: \.isWord) ? translatable.filter(\.isWord) : translatable
@@ -103,12 +120,15 @@ package enum AlternativeReader {
         baseInput.overrides.removeAll(where: options.map(\.text).contains)
         // The same draft is used with each patch that the planner tries, so it must not depend on one.
         (baseInput.patch, baseInput.steps, baseInput.planSteps) = (nil, nil, nil)
-        let keysDraft = try draft(for: baseInput, isResizedLater: options.contains { $0.name.text == "shards" })
+        let keysDraft = try draft(for: baseInput, isResizedLater: options.contains { $0.name.text == "shards" }, bases)
+        let baseKey = Bases.Key(overrides: baseInput.overrides, words: options.map(\.name.text))
         // A directive may exist only in the version that a word chooses.
         if options.contains(where: { $0.name.key == "engine" }) {
             baseInput.overrides.removeAll { RedisDirective.named(key(of: $0)) != nil }
         }
-        let today = try read(baseInput, with: keysDraft).withDataset
+        let today = try bases.known.value(for: baseKey) { () throws(ModelError) in
+            try read(baseInput, with: keysDraft).withDataset
+        }
         // Commands append keys of their own, which must win over the user's words.
         let laterOptions = input.overrides.reversed().prefix { $0 != lastOption.text }
         let laterKeys = Set(laterOptions.map { Option($0)?.name.text ?? key(of: $0) })

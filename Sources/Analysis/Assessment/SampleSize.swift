@@ -39,9 +39,6 @@ package struct SampleSize: Sendable {
         return max(12, Self.usual * threshold * threshold / (2 * servers * servers))
     }
 
-    /// The default runs of `run`, which shows the tail of one event.
-    package var forecastRuns: Int { max(100, min(1000, 1000 * 48 * 48 / max(1, servers * servers))) }
-
     /// Each packet of a grey fault is simulated. A scenario of nothing else gets fewer runs than `usual` if it is long,
     /// but as much time in all as one of five minutes.
     package static func runs(_ usual: Int, of scenario: Scenario) -> Int {

@@ -186,11 +186,8 @@ struct OptionCheck {
                 continue
             }
             // Finishing reads the input many times, and does not lower the latency.
-            let isTooSlow: Bool =
-                latencyLimit?.isExceeded == true && !ignored.contains(.latency)
-                && latency.clearlyMisses(model, at: amounts)
             let candidate: Candidate = (change, model, isReadBack)
-            let option: SizeOption = option(isTooSlow ? candidate : finished(candidate))
+            let option: SizeOption = option(isTooSlow(model) ? candidate : finished(candidate))
             // A CPU limit throttles the thread, and shares its time with a child process.
             let moreCores = model.site.coreLimit.flatMap { limit in [1.0, 2].first { $0 > limit } }
             let verdict: Verdict = judgeLatency(of: option, setsBound: moreCores == nil)
@@ -200,6 +197,15 @@ struct OptionCheck {
             change.sizes = change.sizes.consistent(with: today.sizes)
         }
         return .failed(limits)
+    }
+
+    /// Whether it misses the latency target by so much that it is not even listed.
+    private func isTooSlow(_ model: CapacityModel) -> Bool {
+        guard let latencyLimit, !ignored.contains(.latency) else { return false }
+        if latencyLimit.isExceeded, latency.clearlyMisses(model, at: amounts) { return true }
+        let needed: Double = 1 + amounts.headroom
+        let enough = LatencyCheck.Reach(factor: needed, months: months)
+        return latency.reach(of: model, at: amounts, in: months, upTo: enough).factor * tolerance < needed
     }
 
     /// The change exactly as it is, if it passes every test but that of the latency.

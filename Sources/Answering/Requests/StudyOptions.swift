@@ -1,6 +1,7 @@
 package import Assessment
 package import Indirection
 package import SystemModel
+import Wording
 
 /// A cluster, and the effort to spend on simulating it.
 package struct StudyOptions: Sendable {
@@ -72,5 +73,18 @@ package struct StudyOptions: Sendable {
             Effort(
                 runCount: runCount, isFixed: hasRequestedRuns, seed: UInt64(seed), pool: pool,
                 shouldStop: shouldStop, onProgress: { host.show(.finishedRuns($0)) }))
+    }
+
+    /// Shows a first result in a terminal while `work` goes on.
+    ///
+    /// - Parameter activity: a line about that work.
+    package func showing<Result>(_ result: @escaping () -> String, _ activity: String, during work: () throws -> Result)
+        rethrows -> Result
+    {
+        try study(total: nil) { _ in
+            progressHost.show(
+                .firstVerdicts(lines: { Phrase.lines(of: result(), width: 78) + ["\(activity) ..."] }, isSlow: false))
+            return try work()
+        }
     }
 }

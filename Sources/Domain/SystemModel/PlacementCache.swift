@@ -28,9 +28,7 @@ final class PlacementCache: Sendable {
         return starts.value(for: key) {
             let study = deployment.placementStudy
             let pinned: [Placement]? = key.placement?.map { $0.map(Placement.node) ?? .notCreated }
-            return PlacementStart(
-                study: study, objects: pinned.map(study.settled) ?? key.objects,
-                decisions: SchedulingDecisions(podCount: study.pods.count))
+            return PlacementStart(study: study, objects: pinned.map(study.settled) ?? key.objects)
         }
     }
 
@@ -52,6 +50,27 @@ package struct PlacementStart: Sendable {
     /// If the deployment has a placement, the claims of its pods are bound.
     package let objects: ClusterObjects
     package let decisions: SchedulingDecisions
+
+    /// The placement that a run has drawn, and the objects with its claims bound.
+    package typealias Drawn = (assignment: [Placement], objects: ClusterObjects)
+
+    private struct Run: Equatable {
+        let seed: UInt64
+        let number: Int
+    }
+
+    private let draws = Memo<Run, Drawn>(capacity: 128)
+
+    fileprivate init(study: PlacementStudy, objects: ClusterObjects) {
+        self.study = study
+        self.objects = objects
+        decisions = SchedulingDecisions(podCount: study.pods.count)
+    }
+
+    /// Runs with the same number begin with the same placement in every event, so it is drawn once.
+    package func drawn(inRun number: Int, seed: UInt64, by draw: () -> Drawn) -> Drawn {
+        draws.value(for: Run(seed: seed, number: number), draw)
+    }
 }
 
 /// How a distribution of placements is found; see `PlacementStudy`.

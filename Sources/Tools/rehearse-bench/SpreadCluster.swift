@@ -7,6 +7,8 @@ struct SpreadCluster {
     let masters: Int
     let replicasPerMaster: Int
     let workers: Int
+    /// In ms.
+    var nodeTimeout: Int = 15_000
 
     private var pods: Range<Int> { 0..<masters * (1 + replicasPerMaster) }
 
@@ -37,6 +39,29 @@ struct SpreadCluster {
         let file = folder.appending(path: "manifests.yaml")
         try Data((objects.joined(separator: "\n---\n") + "\n").utf8).write(to: file)
         return file.path
+    }
+
+    /// Writes each server's log of a crash of the first master, with the usual times of a failover.
+    func writeLogs(into folder: URL) throws {
+        let failed: Double = Double(nodeTimeout) * 1.15 / 1000
+        for pod in pods.dropFirst() {
+            var lines: [(seconds: Double, text: String)] = [
+                (failed, "Marking node \(id(0)) as failing (quorum reached)."), (failed, "Cluster state changed: fail"),
+                (failed + 0.82, "Cluster state changed: ok"),
+            ]
+            if pod == masters {
+                lines += [
+                    (0, "Connection with master lost."), (0.001, "Connecting to MASTER \(address(0)):6379"),
+                    (0.002, "Error condition on socket for SYNC: Connection refused"),
+                    (failed + 0.8, "Starting a failover election for epoch \(masters + 1)."),
+                    (failed + 0.81, "Failover election won: I'm the new master."),
+                ]
+            }
+            let text: String = lines.sorted { $0.seconds < $1.seconds }.map {
+                "1:\(pod < masters ? "M" : "S") 01 Mar 2026 12:00:\(String(format: "%06.3f", $0.seconds)) * \($0.text)\n"
+            }.joined()
+            try Data(text.utf8).write(to: folder.appending(path: "redis-\(pod).log"))
+        }
     }
 
     /// Worker n is in zone n % 3, so a step of 1 or 4 workers puts each server of a shard in the next zone.
@@ -85,7 +110,7 @@ struct SpreadCluster {
         data:
           redis.conf: |
             cluster-enabled yes
-            cluster-node-timeout 15000
+            cluster-node-timeout \(nodeTimeout)
             appendonly yes
             save ""
             dir /data

@@ -20,7 +20,8 @@ let usage = """
     fractions of those of another build.
     --chart adds the overview of that Helm chart, which needs helm.
 
-    --questions times each main question once, on drawn clusters of 6, 18, 60 and 200 pods with a workload.
+    --questions times each main question once, on drawn clusters of 6, 18, 60 and 200 pods with a workload, through the
+    command and through the kubectl plugin.
 
     --watch measures the CPU and memory of that build's `watch` with 60 idle servers. It needs redis-server.
     """
@@ -115,7 +116,7 @@ if program != nil || watcher != nil || asked != nil {
                 named: onlyCase, targets: &targets)
         }
         if let asked {
-            try QuestionBenchmark(program: asked, baseline: baseline, seed: seed).run(
+            try QuestionBenchmark(program: asked, baseline: baseline, seed: seed, root: root).run(
                 named: onlyCase, targets: &targets)
         }
         if let watcher { try WatchBenchmark(program: watcher).run(targets: &targets) }

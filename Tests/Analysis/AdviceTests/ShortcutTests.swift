@@ -1,6 +1,9 @@
+import Alternatives
 import Assessment
+import ClusterModel
 import ModelFile
 import ModelSources
+import RedisCluster
 import SavedText
 import ScratchModels
 import Survival
@@ -21,6 +24,41 @@ struct ShortcutTests {
                             state.harm(of: .loseWorker(worker), in: $0) == nil
                         }, "\(name) \(worker)")
             }
+        }
+    }
+
+    @Test("A run begins with the same placement, whichever event has drawn it first")
+    func keptPlacements() throws {
+        func placements(in order: [Int], after earlierSeed: UInt64?) throws -> [Situation] {
+            var model: SystemModel = try ScratchModel(copyOf: "sixteen-pods").read().model
+            var deployment: KubernetesDeployment = try #require(model.kubernetes)
+            deployment.placement = nil
+            model.deployment = .kubernetes(deployment)
+            let scenario: Scenario = StandardFaults(model).scenario("none", .freeze(.process(0), duration: 1), horizon: 1)
+            func start(_ run: Int, seed: UInt64) -> Situation {
+                let simulation = ClusterSimulation(model: model, scenario: scenario, seed: seed)
+                _ = simulation.replicate(run)
+                return simulation.firstSituation
+            }
+            if let earlierSeed { for run in [1, 0] { _ = start(run, seed: earlierSeed) } }
+            return order.map { start($0, seed: 1) }
+        }
+        let fresh: [Situation] = try placements(in: [0, 1], after: nil)
+        #expect(fresh[0] != fresh[1])
+        #expect(try placements(in: [0, 1], after: 1) == fresh)
+        #expect(try placements(in: [0, 1], after: 2) == fresh)
+    }
+
+    @Test("Kept clusters give each candidate of a search its own keys")
+    func keptBases() throws {
+        let scratch = try ScratchModel(copyOf: "sixteen-pods")
+        let bases = AlternativeReader.Bases()
+        for (timeout, workers) in [(3000, 9), (3000, 10), (7000, 10)] {
+            var input = ModelInput([scratch.path])
+            input.overrides = ["cluster-node-timeout=\(timeout)", "workers=\(workers)"]
+            let draft: InputDraft = try #require(try AlternativeReader.draft(for: input, reusing: bases))
+            #expect(draft.today.model.conf.nodeTimeout == timeout)
+            #expect(try AlternativeReader.read(input, with: draft).model.workerCount == workers)
         }
     }
 

@@ -7,6 +7,10 @@ struct PodMoves {
     private let deployment: KubernetesDeployment
     private let placement: [String?]
     private let nodes: [KubernetesNode]
+    /// By number, without their nodes.
+    private let pods: [Pod]
+    /// The cluster without those pods.
+    private var objects: ClusterObjects
     /// Caches by set and worker, and by set: all pods of a set have the same constraints.
     private var cachedTargets: [SetOnWorker: Set<Int>] = [:]
     private var cachedKeepsApart: [Int: Bool] = [:]
@@ -23,6 +27,9 @@ struct PodMoves {
         self.deployment = deployment
         self.placement = placement
         self.nodes = nodes
+        pods = deployment.roster.seats.indices.map { deployment.roster.pod($0, version: deployment.version) }
+        objects = deployment.objects
+        objects.pods.removeAll(where: deployment.roster.owns)
     }
 
     /// The workers that can take a pod after its own is lost, assuming that no other pod has to move.
@@ -60,8 +67,8 @@ struct PodMoves {
             let reachable: [String] = servers[pod].fallbackWorkers.map { nodes[$0].name }
             guard !reachable.isEmpty else { return false }
             let feasible: [String] = feasibleNodes(of: pod, beside: moved.enumerated().map { ($0, $1) }, without: nil)
-            func pods(on node: String) -> Int { moved.count { $0 == node } }
-            guard let target = feasible.filter(reachable.contains).min(by: { pods(on: $0) < pods(on: $1) }) else {
+            func load(of node: String) -> Int { moved.count { $0 == node } }
+            guard let target = feasible.filter(reachable.contains).min(by: { load(of: $0) < load(of: $1) }) else {
                 return false
             }
             moved[pod] = target
@@ -75,11 +82,11 @@ struct PodMoves {
     )
         -> [String]
     {
-        var objects = deployment.objects
+        var objects: ClusterObjects = objects
         objects.nodes.removeAll { $0.name == lost }
-        objects.pods.removeAll { deployment.roster.owns($0) || $0.nodeName == lost }
+        objects.pods.removeAll { $0.nodeName == lost }
         for (other, node) in others where node != nil {
-            var running = deployment.roster.pod(other, version: deployment.version)
+            var running: Pod = pods[other]
             running.nodeName = node
             running.phase = .running
             objects.pods.append(running)

@@ -2,7 +2,7 @@ import Assessment
 import DiscreteEvent
 import RedisCluster
 import Runbook
-import SystemModel
+package import SystemModel
 
 /// Directives of redis.conf.
 extension Proposals {
@@ -39,8 +39,10 @@ extension Proposals {
     /// Each running server writes its AOF first. One that restarts with `appendonly yes` and no AOF would be empty.
     var appendOnly: Proposal? {
         guard !model.conf.appendOnly else { return nil }
+        let exception: String = model.looksLikeCache ? " (for a cache, use --accept lost-keys instead)" : ""
         var proposal = Proposal(
-            kind: .appendOnly, title: "Set appendonly yes, so that a restarted master has its latest writes",
+            kind: .appendOnly,
+            title: "Set appendonly yes, so that a restarted master has its latest writes" + exception,
             files: FileChange([.directive(name: "appendonly", value: "yes")]),
             steps: (0..<model.shape.nodes).map { shell.configure($0, "appendonly", "yes") },
             condition: "Run the commands before you change the files: a server that restarts without an AOF is empty. "
@@ -70,5 +72,12 @@ extension Proposals {
             steps: remarks + (0..<model.shape.nodes).map { shell.configure($0, name, value) })
         proposal.settings = ["\(directive)=\(value)"]
         return proposal
+    }
+}
+
+extension SystemModel {
+    /// True if the servers may evict any key and persist none. The owner of such a cluster may accept lost keys.
+    package var looksLikeCache: Bool {
+        workload?.directives.maxMemoryPolicy.hasPrefix("allkeys") == true && !conf.appendOnly && !conf.savePoints
     }
 }

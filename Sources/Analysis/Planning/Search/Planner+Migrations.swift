@@ -16,9 +16,14 @@ extension Planner {
         for migrations in try migrations(for: goal) {
             var extended: PlanGoal = goal
             extended.proposed = migrations
-            let choice: Choice = try choosePurchases(for: extended)
+            var choice: Choice = try choosePurchases(for: extended)
             choices.append(choice)
             guard migrations.isSubset(of: choice.result.candidate.recipe.kinds) else { continue }
+            if let volumes = try volumesForAppendOnly(choice, goal) {
+                extended.proposed = migrations.union([volumes])
+                choice = try choosePurchases(for: extended)
+                choices.append(choice)
+            }
             if try mayGainFromBlockVolumes(choice, goal) {
                 extended.proposed = migrations.subtracting([.localVolumes]).union([.blockVolumes])
                 choices.append(try choosePurchases(for: extended))
@@ -37,8 +42,21 @@ extension Planner {
         guard plan.recipe.kinds.contains(.localVolumes), !goal.forced.contains(.localVolumes),
             !goal.skipped.contains(.blockVolumes)
         else { return false }
-        return try choice.search.examiner.coveringClasses.misses(of: plan).contains { miss in
-            if case .event(let kind, let problem) = miss { kind.evictsPods && problem.isDown } else { false }
+        return try downEvents(after: choice).contains(where: \.evictsPods)
+    }
+
+    /// The AOF does harm on NFS, so it may need other volumes to keep the keys through a crash. Nil if it does not.
+    private func volumesForAppendOnly(_ choice: Choice, _ goal: PlanGoal) throws(Interrupted) -> Proposal.Kind? {
+        let recipe: Recipe = choice.result.candidate.recipe
+        guard today.model.isOnNFS, !recipe.kinds.contains(.connection), isOpen(.appendOnly, after: recipe, goal),
+            try downEvents(after: choice).contains(.crash)
+        else { return nil }
+        return otherVolumes(after: recipe, goal).first
+    }
+
+    private func downEvents(after choice: Choice) throws(Interrupted) -> [FaultKind] {
+        try choice.search.examiner.coveringClasses.misses(of: choice.result.candidate).compactMap { miss in
+            if case .event(let kind, let problem) = miss, problem.isDown { kind } else { nil }
         }
     }
 

@@ -58,22 +58,32 @@ package struct CapacityRequest {
         let isDecided = headline.outcome != .unknown && basis.doubts == nil
         let study =
             loaded.isTooLargeToSimulate || !simulatesEvents || headline.largest != nil
-            ? nil : events(of: loaded.model, within: plan.limits)
+            ? nil : options.study(total: nil) { events(of: loaded.model, within: plan.limits, $0) }
         headline.outgrownEvent = study?.breakingPoints.first { $0.factor < 1 }?.kind.rawValue
         let resyncs: [EndlessResync] = (study?.breakingPoints ?? []).compactMap {
             EndlessResync($0, model: model, months: months)
         }
         headline.endlessResync = resyncs.first
         // The search and the schedule return to the same candidates.
+        let bases = AlternativeReader.Bases()
         let candidates = Memo<[String], SystemModel>(capacity: 64)
         func candidate(_ words: [String]) throws -> SystemModel {
-            try candidates.value(for: words) { try read(adding: words, measured: measured).model }
+            try candidates.value(for: words) { try read(adding: words, measured: measured, reusing: bases).model }
         }
-        var purchase = Purchase.decide(
-            basis.plan, months: months, isDecided: isDecided, events: study?.assessment, shouldStop: options.shouldStop
-        ) { words in
-            basis.applied(to: try candidate(words))
-        }.map(basis.confirmed)
+        let verdict = { [headline] in headline.brief(from: model.demand.asOf ?? loaded.today).sentence }
+        var purchase: Purchase? = options.showing(verdict, "Looking for sizes") {
+            var bar: (any ProgressDisplay)? = options.progressHost.progress(total: nil, unit: "candidate")
+            defer { bar?.clear() }
+            var count: Int = 0
+            return Purchase.decide(
+                basis.plan, months: months, isDecided: isDecided, events: study?.assessment,
+                shouldStop: options.shouldStop
+            ) { words in
+                count += 1
+                bar?.show(count)
+                return basis.applied(to: try candidate(words))
+            }.map(basis.confirmed)
+        }
         if case .nothingNeeded = purchase, headline.outgrownEvent != nil || !resyncs.isEmpty {
             purchase = .nothingNeeded(smaller: nil)
         }
@@ -220,9 +230,9 @@ package struct CapacityRequest {
 
     /// Simulates the events that depend on the workload, and finds the workload at which each one fails (its breaking
     /// point). If the command is interrupted, the partial study is returned.
-    private func events(of model: SystemModel, within limits: [LimitForecast]) -> OverviewStudy {
+    private func events(of model: SystemModel, within limits: [LimitForecast], _ usual: Effort) -> OverviewStudy {
         // With the overview's runs, both commands give an event the same verdict.
-        let effort: Effort = options.effort(runs: SampleSize(model).runCount, isFixed: false)
+        let effort: Effort = usual.adaptive(upTo: SampleSize(model).runCount)
         var study = OverviewStudy(Assessment(ClusterState(risks.declared(for: model)), effort).using(limits))
         if isBrief, limits.lacksMostMemory {
             try? study.simulate(study.kindsWithBreakingPoint.filter { $0 == .loseWorker || $0 == .loseZone })
@@ -285,12 +295,14 @@ package struct CapacityRequest {
     }
 
     /// Reads the cluster as another command would that has these further `--set` options.
-    private func read(adding words: [String] = [], measured: Measurement?) throws -> LoadedModel {
+    private func read(
+        adding words: [String] = [], measured: Measurement?, reusing bases: AlternativeReader.Bases = .init()
+    ) throws -> LoadedModel {
         var readerInput = input.forReader
         readerInput.isForSizing = true
         readerInput.overrides += words
         readerInput.observed = measured?.directives ?? []
-        let draft = try AlternativeReader.draft(for: readerInput)
+        let draft = try AlternativeReader.draft(for: readerInput, reusing: bases)
         let loaded = try AlternativeReader.read(readerInput, with: draft)
         var sized: LoadedModel = loaded.workload == nil ? loaded.replacingDemand(by: Demand()) : loaded
         if let measured {

@@ -372,13 +372,6 @@ extension LimitUse.Name {
     }
 }
 
-extension SystemModel {
-    /// True if the servers may evict any key and persist none. The owner of such a cluster may accept lost keys.
-    var looksLikeCache: Bool {
-        workload?.directives.maxMemoryPolicy.hasPrefix("allkeys") == true && !conf.appendOnly && !conf.savePoints
-    }
-}
-
 extension FaultKind {
     fileprivate func applies(to state: ClusterState) -> Bool {
         !state.faults(of: self).isEmpty

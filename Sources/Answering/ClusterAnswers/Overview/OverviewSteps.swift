@@ -126,7 +126,9 @@ extension OverviewSurvey {
         report.study.add(try report.study.breakingPoints(of: failingIfFull))
         guard scope != .gate else { return }
         progress.begin("manual recovery")
-        try report.study.findInterventions(for: explainedEvents)
+        // After a restart of all pods, the repair of a huge cluster takes longer to simulate than all events together.
+        let skipsRestart: Bool = onlyEvents == nil && SampleSize(state.model).isHuge
+        try report.study.findInterventions(for: explainedEvents.filter { !skipsRestart || $0 != .restartAll })
         progress.endAll()
     }
 

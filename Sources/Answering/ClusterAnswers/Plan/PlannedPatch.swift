@@ -67,11 +67,16 @@ package struct PlannedPatch {
         do {
             if let order { return try order.write(to: folder) }
         } catch let refusal as NoSafeWay {
+            guard fixes.contains(where: { !$0.files.isEmpty || $0.volumeBytes != nil }) else {
+                throw UsageError(
+                    "--patch writes nothing, because no plan carries out the order: \(refusal.reason). "
+                        + "Look for the cause with \(input.followUp("overview"))")
+            }
             remarks = ["No single plan carries out the whole order: \(refusal.reason)."]
         }
         let patch = contents(of: folder)
         var advice: [String] = []
-        if let words = order?.layoutWords, !words.isEmpty, reader.cost(of: fixes)?.failure != nil {
+        if reader.cost(of: fixes)?.failure != nil, let words = order?.feasibleLayoutWords {
             advice = ["Begin with \(input.followUp("what-if", words + ["--patch", "shards-first"]))"]
         }
         if let options = reader.loaded.optionsMissing(for: patch.files.map(\.text).joined(separator: "\n")) {

@@ -45,9 +45,7 @@ struct LogReport {
         if let index = finder.lastingIncident { severities[index].loss = .max }
         let worst: [Int] = Array(
             incidents.indices.sorted { severities[$0] > severities[$1] }.prefix(Self.replayedCount))
-        let replays: [IncidentReplay] = worst.map {
-            IncidentReplay(incidents[$0], in: logs, cluster.forReplay, timeout: finder.timeout, options)
-        }
+        let replays: [IncidentReplay] = replays(of: worst.map { incidents[$0] })
         let entries: [ReplayedRecording] = incidents.enumerated().map { index, incident in
             entry(incident, worst.firstIndex(of: index).map { replays[$0] })
         }
@@ -70,6 +68,17 @@ struct LogReport {
                 IncidentScene(incident: incidents[$0], logs: logs, cluster: cluster).timeline
             },
             logs: summary, modelCheck: check, gate: failsOnDrift ? gate?.result : nil, provenance: envelope.provenance)
+    }
+
+    /// A terminal shows the first incident meanwhile.
+    private func replays(of incidents: [Incident]) -> [IncidentReplay] {
+        func replay() -> [IncidentReplay] {
+            incidents.map { IncidentReplay($0, in: logs, cluster.forReplay, timeout: finder.timeout, options) }
+        }
+        guard let worst = incidents.first, let input = request.cluster else { return replay() }
+        let finding = { "\(citations.date(worst.start.likely)): \(IncidentText(worst, in: logs).summary)" }
+        return StudyOptions(input, seed: Int(options.seed), threads: options.jobs).showing(
+            finding, "Comparing it with the simulation", during: replay)
     }
 
     private func summary(worst: Int?) -> LogSummary {

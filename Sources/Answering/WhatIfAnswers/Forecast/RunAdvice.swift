@@ -53,7 +53,7 @@ struct RunAdvice {
         let verdict = {
             "\(report.model.name): \(EventName.noun(report.scenario.name)) \(EventEffect(report.result).predicate)."
         }
-        let chosen: ChosenFix? = try asked.showing(verdict) {
+        let chosen: ChosenFix? = try asked.options.showing(verdict, "Looking for a fix") {
             try shared.event.flatMap { try ChosenFix(for: $0, in: lab) }
         }
         fix = chosen?.result

@@ -57,7 +57,7 @@ package struct RunRequest {
         var runCounts: RunCountPlan = runCounts
         // Expectations are gates, which keep their confidence.
         if hasDefaultRuns, expectations.isEmpty, scenario.expectations.isEmpty {
-            runCounts = RunCountPlan(runCount: SampleSize.runs(SampleSize(loaded.model).forecastRuns, of: scenario))
+            runCounts = RunCountPlan(runCount: SampleSize.runs(runCounts.maximum, of: scenario))
         }
         let table = simulate(loaded.model, scenario, runCounts, details)
         details?.keepFirst(table.count)
@@ -188,6 +188,15 @@ package struct RunRequest {
             study, of: loaded, options: options)
     }
 
+    /// A terminal shows the result of this many runs while the others go on.
+    private static let firstRuns: Int = 20
+
+    private static func firstResult(in table: OutcomeTable) -> String {
+        let median: Double = Forecast(table)?.anySlotUnserved.p50.value ?? .infinity
+        let writes: String = median.isFinite ? "stop for \(EventTime.precise(median / 1e6))" : "stay stopped"
+        return "In the median of the first \(Phrase.count(table.count, "run")), writes \(writes)."
+    }
+
     private func simulate(
         _ model: SystemModel, _ scenario: Scenario, _ runCounts: RunCountPlan, _ details: RunEndDetails?
     ) -> OutcomeTable {
@@ -198,10 +207,16 @@ package struct RunRequest {
         var runner = Runner(model: model, scenario: scenario, seed: UInt64(seed), onEnd: onEnd)
         runner.warmUps = options.pool.warmUps
         runner.countRun = options.pool.countRun
-        let isComplete = runner.run(
-            runCounts, into: table, threads: options.threads, shouldStop: options.shouldStop,
-            onProgress: { bar?.show($0) })
-        bar?.clear()
+        func run(_ plan: RunCountPlan) -> Bool {
+            defer { bar?.clear() }
+            return runner.run(
+                plan, into: table, threads: options.threads, shouldStop: options.shouldStop,
+                onProgress: { bar?.show($0) })
+        }
+        _ = run(RunCountPlan(runCount: min(Self.firstRuns, runCounts.minimum)))
+        let isComplete: Bool = options.showing({ Self.firstResult(in: table) }, "Looking for rare failures") {
+            run(runCounts)
+        }
         if !isComplete {
             input.host.report("interrupted after \(Phrase.count(table.count, "run")) of \(runCounts.maximum)")
         }

@@ -6,7 +6,6 @@ import Planning
 package import Requests
 package import Survival
 import SystemModel
-import Wording
 
 /// Today's version of the cluster that a question is about, and the options with which all its versions are simulated.
 package struct AskedCluster {
@@ -50,14 +49,6 @@ package struct AskedCluster {
         return today.replacingModel(by: today.model.placed(roles))
     }
 
-    /// Shows a verdict in a terminal while `search` looks for the fix.
-    func showing<Result>(_ verdict: @escaping () -> String, during search: () throws -> Result) throws -> Result {
-        try options.study(total: nil) { _ in
-            let lines = { Phrase.lines(of: verdict(), width: 78) + ["Looking for a fix ..."] }
-            options.progressHost.show(.firstVerdicts(lines: lines, isSlow: false))
-            return try search()
-        }
-    }
 }
 
 extension AskedCluster {

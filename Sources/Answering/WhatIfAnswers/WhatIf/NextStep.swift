@@ -107,7 +107,9 @@ private struct Adviser {
             alternative: alternative, today: today, results: changed, comparison: cluster)
         let lab = QuestionLab(
             asked, question, unfixed: changed.report.study.assessment, change: question.hasChange ? change : nil)
-        return try asked.showing({ compared.headline }, during: { try ChosenFix(for: event, in: lab)?.result })
+        return try asked.options.showing({ compared.headline }, "Looking for a fix") {
+            try ChosenFix(for: event, in: lab)?.result
+        }
     }
 
     /// Nil if the alternative can run and be judged, or if nothing is known to help.

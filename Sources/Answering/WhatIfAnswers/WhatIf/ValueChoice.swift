@@ -241,7 +241,12 @@ struct ValueChoice {
 
     /// The way in which the plan may still make it the better choice, as a predicate.
     private static func prospect(of contender: Contender, today: Cost) -> (Contender, String)? {
-        guard !contender.breaksCluster, !contender.stopsSyncing else { return nil }
+        guard !contender.stopsSyncing else { return nil }
+        // A cluster with events that are DOWN already has faults, from which the new harm may follow.
+        let events: [DiffResult.Figure] = contender.cluster.figures.filter { $0.kind == .event }
+        let helpsAsked: Bool = contender.cluster.askedEvents.contains { $0.verdict == .better }
+        if helpsAsked, events.contains(where: { $0.before.isDown == true }) { return (contender, "may do better") }
+        guard !contender.breaksCluster else { return nil }
         if !contender.isRuledOut, contender.cost.workers < today.workers || contender.cost.pods < today.pods {
             return (contender, "is smaller, and may do as well")
         }

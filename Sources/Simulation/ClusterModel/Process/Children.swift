@@ -231,7 +231,11 @@ extension ClusterSimulation {
             }
         } else {
             next = children[p].request == nil ? min(children[p].snapshotDue, children[p].rewriteDue) : now
-            if next <= now { next = now + Self.forkRetry }
+            if next <= now {
+                // A server that waits for its storage skips the tries until then.
+                let wait: Int64 = min(processes[p].stalledUntil, Self.never) - now
+                next = now + Self.forkRetry * (1 + max(0, wait - 1) / Self.forkRetry)
+            }
         }
         if next < Self.never { events.schedule(.child(Int16(p), step: children[p].step), at: next) }
     }

@@ -67,6 +67,22 @@ struct OrderPlanTests {
         }
     }
 
+    @Test("If no plan can add the shards, they are not advised, and an empty folder is not written", arguments: ["45M", "120M"])
+    func impossibleShards(keys: String) throws {
+        let cluster = DrawnCluster(workerMemory: "64Gi", settings: ["demand.keys=\(keys)", "demand.reads=200k", "demand.writes=2k"])
+        try cluster.withInput { input in
+            var request = CapacityRequest(StudyOptions(input, runs: 2, seed: 1))
+            request.simulatesEvents = false
+            request.isBrief = true
+            let patch: PlannedPatch = try #require(try request.answer().answer.patch)
+            let folder = try ScratchModel()
+            let written = withExtendedLifetime(folder) { Result { try patch.write(to: folder.path + "/fix") } }
+            let text: String = "\(written)"
+            #expect(text.contains("even with handovers"), "\(text)")
+            #expect(!text.contains("Begin with") && !text.contains("To apply it"), "\(text)")
+        }
+    }
+
     @Test("A plan with only the sizes waits for the workers too")
     func onlySizes() throws {
         let cluster = DrawnCluster(

@@ -21,6 +21,21 @@ struct WhatIfChoiceTests {
         #expect(screen.contains { $0.contains("WAIT fails in \(event[0])") }, "\(screen)")
     }
 
+    @Test("The plan leaves NFS if only the AOF keeps the keys through a crash")
+    func appendOnlyOffNFS() throws {
+        let question: [String] = [Tool.twoNodes, "--set", "appendonly=no", "--accept", "lose-nfs", "--runs", "12"]
+        let text: String = try Tool.run(question).prose
+        #expect(text.contains("aof: ") && !text.contains("Still DOWN"), "\(text)")
+    }
+
+    @Test("A cache is told that it needs no AOF")
+    func cacheWithoutAppendOnly() throws {
+        let cache: [String] = ["appendonly=no", "save=", "maxmemory=1gb", "maxmemory-policy=allkeys-lru"]
+        let question: [String] = ["what-if", "models/valkey-three-zones", "aof", "kill-master", "--runs", "6"]
+        let text: String = try Tool.run(question + cache.flatMap { ["--set", $0] }).prose
+        #expect(text.contains("for a cache, use --accept lost-keys instead"), "\(text)")
+    }
+
     @Test("The headline says how long WAIT fails")
     func priceOfWait() throws {
         let text: String = try Tool.run("what-if", Tool.twoNodes, "wait=1", "--set", "environment.load=100").prose
