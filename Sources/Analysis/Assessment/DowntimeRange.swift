@@ -1,6 +1,7 @@
 package import Capacity
 import ClusterModel
 import Statistics
+import Survival
 
 /// The range that contains an event's downtime in nine cases out of ten, given the doubts about the model's inputs.
 ///
@@ -17,6 +18,8 @@ package struct DowntimeRange: Sendable {
     fileprivate static let usualRuns: Int = 60
     /// Even the extremes of fewer runs miss more than one case in six.
     fileprivate static let fewestRuns: Int = 12
+    /// With slow storage among the drawn inputs, the bus never sleeps, so each hour is simulated ping by ping; ns.
+    fileprivate static let longestScenario: Int64 = 3_600_000_000_000
     /// An input stands out if its correlation with the downtime is this many standard errors.
     private static let significance: Double = 2.5
     /// It must also move the downtime between its bounds by this many ns, and by a tenth of the range.
@@ -56,8 +59,9 @@ package struct DowntimeRange: Sendable {
 }
 
 extension Assessment {
-    /// Repeats the result's runs with drawn inputs. Nil if writes never stop or mostly stay stopped, or with few runs.
+    /// Repeats the result's runs with drawn inputs. Nil if writes never stop or mostly stay stopped, with few runs, or for a long scenario.
     package func range(of result: FaultResult) throws(Interrupted) -> DowntimeRange? {
+        if case .scenario(let own) = result.faults[0], own.end > DowntimeRange.longestScenario { return nil }
         let runs: [FaultRun] = Array(result.runs.prefix(effort.isFixed ? .max : DowntimeRange.usualRuns))
         guard !result.isDown, result.downtime.p99.value > 0, runs.count >= DowntimeRange.fewestRuns else { return nil }
         let model = DoubtedModel(store(of: result.kind).model, seed: effort.seed)

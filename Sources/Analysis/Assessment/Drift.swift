@@ -46,11 +46,17 @@ package struct Drift: Sendable {
     ///
     /// - Parameter runs: the placement and roles at the start and at the end of each run.
     package init?(_ runs: [(first: Situation, last: Situation?)], of kind: FaultKind, in state: ClusterState) {
-        let losses = kind == .loseWorker ? state.workers.map(Fault.loseWorker) : state.domains.map(Fault.loseDomain)
+        func losses(in situation: Situation) -> [Fault] {
+            guard kind == .loseWorker else { return state.domains.map(Fault.loseDomain) }
+            // All workers without a server are alike.
+            let used = Set<String?>(situation.workers + state.servers.map(\.worker.value))
+            let spare: String? = state.workers.first { !used.contains($0) }
+            return state.workers.filter { used.contains($0) || $0 == spare }.map(Fault.loseWorker)
+        }
         var cache: [(situation: Situation, fatal: Fault?)] = []
         func fatalLoss(in situation: Situation) -> Fault? {
             if let cached = cache.first(where: { $0.situation == situation }) { return cached.fatal }
-            cache.append((situation, losses.first { state.harm(of: $0, in: situation) != nil }))
+            cache.append((situation, losses(in: situation).first { state.harm(of: $0, in: situation) != nil }))
             return cache.last?.fatal
         }
         var drifted: [(loss: Fault, reason: Reason)] = []

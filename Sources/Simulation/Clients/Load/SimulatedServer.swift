@@ -32,6 +32,8 @@ struct SimulatedServer {
 
     /// When the first request that has not been served arrives; `.max` on an idle server.
     private(set) var nextArrival: Int64 = .max
+    /// The time from `nextArrival` to the one after it. Drawn in advance, it does not hold up the processor at a branch.
+    private var nextGap: Int64 = 0
     /// The number of requests in the last turn.
     private(set) var batchSize: Int = 0
     /// It begins with their arrival times; the buffer is reused.
@@ -70,13 +72,19 @@ struct SimulatedServer {
         speedStream = stream(.workload, setup.servers.count + index)
         nextTick = Int64(workStream.uniform() * Double(tickPeriod))
         guard arrivalsPerSecond > Self.minRate else { return }
-        nextArrival = 0
-        drawArrival()
+        nextArrival = drawGap()
+        nextGap = drawGap()
     }
 
     /// Moves on to the next request.
     @inline(__always)
-    mutating func drawArrival() { nextArrival += max(1, Int64(Double(gap.sample(&arrivalStream)) * meanGap)) }
+    mutating func drawArrival() {
+        nextArrival += nextGap
+        nextGap = drawGap()
+    }
+
+    @inline(__always)
+    private mutating func drawGap() -> Int64 { max(1, Int64(Double(gap.sample(&arrivalStream)) * meanGap)) }
 
     /// One turn of the event loop, up to the AOF: runs serverCron if it is due, and the requests that can be read.
     @inline(__always)
