@@ -21,8 +21,11 @@ extension Planner {
             guard migrations.isSubset(of: choice.result.candidate.recipe.kinds) else { continue }
             if let volumes = try volumesForAppendOnly(choice, goal) {
                 extended.proposed = migrations.union([volumes])
-                choice = try choosePurchases(for: extended)
-                choices.append(choice)
+                let moved: Choice = try choosePurchases(for: extended)
+                if moved.result.candidate.recipe.kinds.contains(.appendOnly) {
+                    choice = moved
+                    choices.append(moved)
+                }
             }
             if try mayGainFromBlockVolumes(choice, goal) {
                 extended.proposed = migrations.subtracting([.localVolumes]).union([.blockVolumes])

@@ -31,18 +31,6 @@ package struct OrderPlan {
 
     package var hardware: OrderedHardware { OrderedHardware(for: option, today: today) }
 
-    /// The words of `what-if` for its shards and workers alone; nil unless a plan can add those shards.
-    var feasibleLayoutWords: [String]? {
-        var change: SizeChange = option.change
-        change.sizes = change.sizes.filter { $0.key == .shards }
-        guard !change.sizes.isEmpty,
-            let folder = try? DraftPlan.changeFolder(ofWords: change.words(for: today), hardware: hardware, options),
-            folder.refusal == nil
-        else { return nil }
-        change.sizes[.workers] = option.change.sizes[.workers]
-        return change.words(for: today)
-    }
-
     /// Writes the whole folder or nothing, and returns the lines that describe it.
     ///
     /// - Throws: `NoSafeWay` if one plan can't make the change.

@@ -64,21 +64,18 @@ package struct PlannedPatch {
         }
         if fixes.isEmpty, let later { return try later.writeFirst(to: folder, input, vouched: reader.vouched) }
         var remarks: [String] = []
+        let search: String = "Look for the cause with \(input.followUp("overview"))"
         do {
             if let order { return try order.write(to: folder) }
         } catch let refusal as NoSafeWay {
             guard fixes.contains(where: { !$0.files.isEmpty || $0.volumeBytes != nil }) else {
                 throw UsageError(
-                    "--patch writes nothing, because no plan carries out the order: \(refusal.reason). "
-                        + "Look for the cause with \(input.followUp("overview"))")
+                    "--patch writes nothing, because no plan carries out the order: \(refusal.reason). \(search)")
             }
             remarks = ["No single plan carries out the whole order: \(refusal.reason)."]
         }
         let patch = contents(of: folder)
-        var advice: [String] = []
-        if reader.cost(of: fixes)?.failure != nil, let words = order?.feasibleLayoutWords {
-            advice = ["Begin with \(input.followUp("what-if", words + ["--patch", "shards-first"]))"]
-        }
+        let advice: [String] = order != nil && reader.cost(of: fixes)?.failure != nil ? [search] : []
         if let options = reader.loaded.optionsMissing(for: patch.files.map(\.text).joined(separator: "\n")) {
             throw UsageError(
                 "--patch writes nothing, because the fix would contain a name that Helm has made up: "

@@ -51,7 +51,7 @@ struct OrderPlanTests {
         #expect(lines[0].contains("with workers of 32Gi") && lines[1].contains("restarts 6 pods"), "\(lines)")
     }
 
-    @Test("If every resync is OOM-killed today, the shards come before any restart")
+    @Test("An order whose rollout fails is refused, and so is not followed by a step that would fail too")
     func overfullPods() throws {
         let cluster = DrawnCluster(
             workerMemory: "64Gi", memory: "62Gi", isApart: true, settings: ["data=135GB", "demand.writes=15k"])
@@ -63,23 +63,24 @@ struct OrderPlanTests {
             let folder = try ScratchModel()
             let text: String = try withExtendedLifetime(folder) { try patch.write(to: folder.path + "/fix") }.joined()
             #expect(text.contains("rehearse apply refuses") && !text.contains("To apply it"), "\(text)")
-            #expect(text.contains(/Begin with rehearse what-if .* shards=\d/))
+            #expect(text.contains("Look for the cause with rehearse overview"), "\(text)")
         }
     }
 
-    @Test("If no plan can add the shards, they are not advised, and an empty folder is not written", arguments: ["45M", "120M"])
-    func impossibleShards(keys: String) throws {
-        let cluster = DrawnCluster(workerMemory: "64Gi", settings: ["demand.keys=\(keys)", "demand.reads=200k", "demand.writes=2k"])
+    @Test("An order that no plan carries out gets no empty folder")
+    func impossibleShards() throws {
+        let workload: [String] = ["demand.keys=28M", "demand.reads=250k", "demand.writes=2k"]
+        let cluster = DrawnCluster(workerMemory: "64Gi", cpuRequest: "1", settings: workload)
         try cluster.withInput { input in
             var request = CapacityRequest(StudyOptions(input, runs: 2, seed: 1))
             request.simulatesEvents = false
             request.isBrief = true
             let patch: PlannedPatch = try #require(try request.answer().answer.patch)
             let folder = try ScratchModel()
-            let written = withExtendedLifetime(folder) { Result { try patch.write(to: folder.path + "/fix") } }
-            let text: String = "\(written)"
-            #expect(text.contains("even with handovers"), "\(text)")
-            #expect(!text.contains("Begin with") && !text.contains("To apply it"), "\(text)")
+            let error: UsageError? = #expect(throws: UsageError.self) {
+                try withExtendedLifetime(folder) { try patch.write(to: folder.path + "/fix") }
+            }
+            #expect("\(error as Any)".contains("even with handovers"))
         }
     }
 

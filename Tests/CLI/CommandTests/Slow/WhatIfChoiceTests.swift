@@ -1,3 +1,5 @@
+import Foundation
+import ScratchModels
 import Testing
 
 @testable import CommandTests
@@ -23,9 +25,55 @@ struct WhatIfChoiceTests {
 
     @Test("The plan leaves NFS if only the AOF keeps the keys through a crash")
     func appendOnlyOffNFS() throws {
-        let question: [String] = [Tool.twoNodes, "--set", "appendonly=no", "--accept", "lose-nfs", "--runs", "12"]
-        let text: String = try Tool.run(question).prose
+        let model = try ScratchModel(at: Tool.package.appending(path: "models/two-nodes-six-pods").path)
+        for file in ["redis.conf", "kubernetes/redis-configmap.yaml"] {
+            try model.replace("appendonly yes", by: "appendonly no", in: file)
+        }
+        let text: String = try withExtendedLifetime(model) {
+            try Tool.run(model.path, "--accept", "lose-nfs", "--runs", "12").prose
+        }
         #expect(text.contains("aof: ") && !text.contains("Still DOWN"), "\(text)")
+    }
+
+    @Test("A value that helps in the event, but uncovers another fault, is compared again with the plan")
+    func valueWithPlan() throws {
+        let model = try ScratchModel()
+        try model.write(
+            """
+            kind: StorageClass
+            metadata: {name: data}
+            volumeBindingMode: WaitForFirstConsumer
+            provisioner: disk.csi.azure.com
+            ---
+            kind: StatefulSet
+            metadata: {name: cache}
+            spec:
+              replicas: 6
+              podManagementPolicy: Parallel
+              selector: {matchLabels: {app: cache}}
+              template:
+                metadata: {labels: {app: cache}}
+                spec:
+                  topologySpreadConstraints:
+                  - maxSkew: 1
+                    topologyKey: topology.kubernetes.io/zone
+                    whenUnsatisfiable: DoNotSchedule
+                    labelSelector: {matchLabels: {app: cache}}
+                  containers:
+                  - name: server
+                    image: valkey/valkey:9.0.0
+                    command: [valkey-server, --cluster-enabled, "yes", --appendonly, "yes", --dir, /data]
+                    volumeMounts: [{name: data, mountPath: /data}]
+              volumeClaimTemplates:
+              - metadata: {name: data}
+                spec: {accessModes: [ReadWriteOnce], storageClassName: data, resources: {requests: {storage: 8Gi}}}
+            """, to: "cluster.yaml")
+        let today: [String] = ["workers=4", "zones=2", "cluster.replicas-per-master=1", "timeout=2s"]
+        let question: [String] = ["what-if", model.path, "zones=2,3", "lose-zone", "--runs", "20"]
+        let text: String = try withExtendedLifetime(model) {
+            try Tool.run(question + today.flatMap { ["--set", $0] }).prose
+        }
+        #expect(text.contains("no longer survives a drain") && text.contains("plan vs plan zones=3"), "\(text)")
     }
 
     @Test("A cache is told that it needs no AOF")

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The workers and shards of an order without its sizes, in the two stages that `what-if --patch` writes.
+# A new worker and a new shard, in the two stages that `what-if --patch` writes.
 add_workers node{1..3}
 deploy node{1,2,3,2,3,1}
 fill_all_slots 6000
