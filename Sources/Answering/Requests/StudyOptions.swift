@@ -81,10 +81,10 @@ package struct StudyOptions: Sendable {
     package func showing<Result>(_ result: @escaping () -> String, _ activity: String, during work: () throws -> Result)
         rethrows -> Result
     {
-        try study(total: nil) { _ in
-            progressHost.show(
-                .firstVerdicts(lines: { Phrase.lines(of: result(), width: 78) + ["\(activity) ..."] }, isSlow: false))
-            return try work()
-        }
+        progressHost.show(.began(total: nil))
+        defer { progressHost.show(.ended) }
+        let lines = { Phrase.lines(of: result(), width: 78) + ["\(activity) ..."] }
+        progressHost.show(.firstVerdicts(lines: lines, isSlow: false))
+        return try work()
     }
 }

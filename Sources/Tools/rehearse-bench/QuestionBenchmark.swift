@@ -70,12 +70,16 @@ struct QuestionBenchmark {
                     return cost
                 }
                 let arguments: [String] = [question.command] + (question.files?(input) ?? input.files) + words
-                if let cost = try measure(through: "command", [program] + arguments), let baseline, question.isComparable {
+                if let cost = try measure(through: "command", [program] + arguments), let baseline,
+                    question.isComparable
+                {
                     let other = try ProcessCost(of: baseline, arguments, limit: Self.limit)
                     print("  the other build: \(text(of: other))")
                     if !cost.wasStopped, !other.wasStopped { fractions.append(cost.cpu / other.cpu) }
                 }
-                if question.suitsPlugin { _ = try measure(through: "plugin", plugin(reading: input) + [question.command] + words) }
+                if question.suitsPlugin {
+                    _ = try measure(through: "plugin", plugin(reading: input) + [question.command] + words)
+                }
             }
         }
         guard let worst = fractions.max() else { return }

@@ -34,7 +34,8 @@ struct ShortcutTests {
             var deployment: KubernetesDeployment = try #require(model.kubernetes)
             deployment.placement = nil
             model.deployment = .kubernetes(deployment)
-            let scenario: Scenario = StandardFaults(model).scenario("none", .freeze(.process(0), duration: 1), horizon: 1)
+            let scenario: Scenario = StandardFaults(model).scenario(
+                "none", .freeze(.process(0), duration: 1), horizon: 1)
             func start(_ run: Int, seed: UInt64) -> Situation {
                 let simulation = ClusterSimulation(model: model, scenario: scenario, seed: seed)
                 _ = simulation.replicate(run)

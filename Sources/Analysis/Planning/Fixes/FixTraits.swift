@@ -159,7 +159,9 @@ extension Proposal.Kind {
     package static let movingData: Set<Self> = [.moreShards, .blockVolumes, .localVolumes]
 
     /// The kinds that replace the volumes on NFS. A plan has at most one.
-    static let leavingNFS: Set<Self> = [.blockVolumes, .localVolumes]
+    package static let leavingNFS: Set<Self> = [.blockVolumes, .localVolumes]
+    /// These do harm on NFS, so in a plan that leaves it, they come after the move.
+    package static let harmfulOnNFS: Set<Self> = [.appendOnly]
 
     /// The kinds that may add workers.
     package static let addingWorkers: Set<Self> = [.anotherWorker, .spareWorker, .workerPerPod]

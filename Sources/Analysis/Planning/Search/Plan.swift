@@ -123,13 +123,16 @@ package struct Plan: Sendable {
     /// The steps of each rollout. A migration has one of its own.
     package var stages: [[Step]] {
         let migrations: [[Step]] = stepsAsApplied.filter(\.fix.kind.isMigration).map { [$0] }
-        let others: [Step] = stepsAsApplied.filter { !$0.fix.kind.isMigration }
+        let last: [Step] = stepsAsApplied.filter { recipe.afterVolumes.contains($0.fix.kind) }
+        let others: [Step] = stepsAsApplied.filter {
+            !$0.fix.kind.isMigration && !recipe.afterVolumes.contains($0.fix.kind)
+        }
         let free: [Step] = Array(others.prefix { !$0.fix.kind.addsResources })
         let rest: [Step] = Array(others.dropFirst(free.count))
         let main: [Step] =
             free + rest.filter { !$0.fix.kind.traits.changesLayout } + rest.filter(\.fix.kind.traits.changesLayout)
         let first: [[Step]] = migrations.filter { !Proposal.Kind.leavingNFS.contains($0[0].fix.kind) }
-        return (first + [main] + migrations.dropFirst(first.count)).filter { !$0.isEmpty }
+        return (first + [main] + migrations.dropFirst(first.count) + [last]).filter { !$0.isEmpty }
     }
 
     /// The number of the step that helps most with an event, from 1.

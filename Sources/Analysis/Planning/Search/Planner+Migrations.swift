@@ -191,7 +191,7 @@ extension Planner {
     func firstStage(of candidate: Candidate) -> Candidate {
         let migrations: Set<Proposal.Kind> = candidate.recipe.kinds.filter(\.isMigration)
         guard migrations.isSubset(of: Proposal.Kind.leavingNFS) else { return pool[Recipe()] }
-        return pool[candidate.recipe.filter { !$0.isMigration }]
+        return pool[candidate.recipe.filter { !$0.isMigration && !candidate.recipe.afterVolumes.contains($0) }]
     }
 
     /// The steps with which the first stage fails in the simulator. Repairs and the user's own steps always stay.

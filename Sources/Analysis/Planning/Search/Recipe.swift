@@ -197,3 +197,10 @@ final class FixBuilder: Sendable {
         return nil
     }
 }
+
+extension Recipe {
+    /// The steps that wait until the data has left NFS.
+    var afterVolumes: Set<Proposal.Kind> {
+        kinds.isDisjoint(with: Proposal.Kind.leavingNFS) ? [] : kinds.intersection(Proposal.Kind.harmfulOnNFS)
+    }
+}

@@ -34,7 +34,11 @@ package struct LaterStages: Sendable {
         let migrations: [Proposal] = plan.fixes.filter(\.kind.isMigration)
         guard let first = migrations.first else { return nil }
         next = first.words
-        words = FilePatchReader.words(of: plan.fixes)
+        let afterMove: [[Plan.Step]] = Array(
+            plan.stages.drop { !Proposal.Kind.leavingNFS.contains($0[0].fix.kind) }.dropFirst())
+        let last: [String] = afterMove.joined().map(\.fix.kind.traits.id)
+        if Proposal.Kind.leavingNFS.contains(first.kind) { steps = last }
+        words = FilePatchReader.words(of: plan.fixes) + last
         continues = plan.stages.last?.first?.fix.kind != first.kind
         if first.isManual { task = first.condition }
     }

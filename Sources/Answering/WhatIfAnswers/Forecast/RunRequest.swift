@@ -213,10 +213,11 @@ package struct RunRequest {
                 plan, into: table, threads: options.threads, shouldStop: options.shouldStop,
                 onProgress: { bar?.show($0) })
         }
-        _ = run(RunCountPlan(runCount: min(Self.firstRuns, runCounts.minimum)))
-        let isComplete: Bool = options.showing({ Self.firstResult(in: table) }, "Looking for rare failures") {
-            run(runCounts)
-        }
+        let isComplete: Bool =
+            run(RunCountPlan(runCount: min(Self.firstRuns, runCounts.minimum)))
+            && options.showing({ Self.firstResult(in: table) }, "Looking for rare failures") {
+                run(runCounts)
+            }
         if !isComplete {
             input.host.report("interrupted after \(Phrase.count(table.count, "run")) of \(runCounts.maximum)")
         }

@@ -65,6 +65,7 @@ package enum WhatIfFolder {
         if alternative.loaded.model.shape.nodes == grown.model.shape.nodes || steps.contains(.anotherReplica) {
             goal.forced = Set(steps)
         }
+        if grown.model.isOnNFS, !alternative.loaded.model.isOnNFS { goal.forced.subtract(Proposal.Kind.harmfulOnNFS) }
         if alternative.loaded.model.conf.nodeTimeout != grown.model.conf.nodeTimeout {
             goal.forced.insert(.nodeTimeout)
             goal.nodeTimeout = alternative.loaded.model.conf.nodeTimeout

@@ -85,7 +85,10 @@ struct ReplayCommand: ParsableCommand {
     }
 
     func run() throws {
-        if let logs = try LogArguments.request(paths, overrides: overrides) { return try explain(logs) }
+        let terminal = Terminal(isQuiet: progress.isQuiet)
+        if let logs = try LogArguments.request(paths, overrides: overrides, host: terminal) {
+            return try explain(logs, in: terminal)
+        }
         var inputs = try ReplayInputs(paths, overrides: overrides)
         if gate.condition != nil, inputs.drift == nil {
             throw ValidationError("--fail-on drift needs a model: add its directory after the recordings")
@@ -118,12 +121,11 @@ struct ReplayCommand: ParsableCommand {
         try gate.finish(result)
     }
 
-    private func explain(_ logs: LogRequest) throws {
+    private func explain(_ logs: LogRequest, in terminal: Terminal) throws {
         if gate.condition != nil, logs.cluster == nil {
             throw ValidationError("--fail-on drift needs a model: add it after the logs")
         }
-        InvariantFailure.install(context: "It happened in a replay of logs with --seed \(random.seed).")
-        Interruption.install()
+        terminal.willSimulate(context: "It happened in a replay of logs with --seed \(random.seed).")
         let options = ReplayOptions(
             runCount: runCount ?? Judgement.sufficientRuns(recordings: 1), seed: UInt64(random.seed),
             jobs: threads.count, shouldStop: { Interruption.isRequested })

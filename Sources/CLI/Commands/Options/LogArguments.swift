@@ -22,7 +22,7 @@ struct LogArguments {
     }
 
     /// Nil if no argument is a log.
-    static func request(_ arguments: [String], overrides: [String]) throws -> LogRequest? {
+    static func request(_ arguments: [String], overrides: [String], host: Terminal) throws -> LogRequest? {
         let now = Int(Date().timeIntervalSince1970 * 1000)
         var reader = LogArguments(request: LogRequest(arguments: arguments, overrides: overrides, now: now), now: now)
         var paths: [String] = []
@@ -51,7 +51,7 @@ struct LogArguments {
             throw ModelError(
                 path, "a recording among logs", "they are compared in different ways", "replay it by itself")
         }
-        try reader.readCluster(overrides: overrides)
+        try reader.readCluster(overrides: overrides, host: host)
         if let setting = reader.request.unusableOverride {
             throw ValidationError(
                 "--set \(setting): without a model, use cluster-node-timeout=MS or an engine such as engine=redis:7.2")
@@ -109,7 +109,7 @@ struct LogArguments {
         if !request.scanner.endFile() { request.emptyFiles.append(stream.name) }
     }
 
-    private mutating func readCluster(overrides: [String]) throws {
+    private mutating func readCluster(overrides: [String], host: Terminal) throws {
         var paths: [String] = []
         for path in clusterPaths {
             if let file = try? files.read(named: path) {
@@ -123,7 +123,7 @@ struct LogArguments {
             paths.append(path)
         }
         if !paths.isEmpty {
-            request.cluster = try ClusterInput(paths, overrides: overrides, files: files, host: Terminal())
+            request.cluster = try ClusterInput(paths, overrides: overrides, files: files, host: host)
         }
     }
 }

@@ -29,10 +29,18 @@ struct WhatIfChoiceTests {
         for file in ["redis.conf", "kubernetes/redis-configmap.yaml"] {
             try model.replace("appendonly yes", by: "appendonly no", in: file)
         }
-        let text: String = try withExtendedLifetime(model) {
-            try Tool.run(model.path, "--accept", "lose-nfs", "--runs", "12").prose
+        let output = try ScratchModel()
+        let plan = try Tool.run(model.path, "--accept", "lose-nfs", "--runs", "12", "--patch", output.path + "/plan")
+        #expect(
+            plan.prose.contains("aof: Set appendonly yes. [stage 3]") && !plan.prose.contains("Still DOWN"), "\(plan)")
+        let design = try Tool.run(
+            "what-if", model.path, "aof", "hook", "storage=local", "--runs", "6", "--patch", output.path + "/design")
+        for (folder, result) in [("plan", plan), ("design", design)] {
+            let steps = try String(contentsOfFile: "\(output.path)/\(folder)/rehearse.plan", encoding: .utf8)
+            #expect(!steps.contains(/appendonly\W+yes/), "\(folder) turns on the AOF before the move")
+            #expect(result.errors.contains(/what-if .*storage=local .*aof --patch next-stage/), "\(result)")
         }
-        #expect(text.contains("aof: ") && !text.contains("Still DOWN"), "\(text)")
+        withExtendedLifetime((model, output)) {}
     }
 
     @Test("A value that helps in the event, but uncovers another fault, is compared again with the plan")
