@@ -92,7 +92,7 @@ package enum AlternativeReader {
     /// Words are evaluated on the cluster that all keys describe, wherever these are on the command line. If a word and
     /// a key set the same value, the word wins, unless the key comes after the last word.
     ///
-    /// - Parameter bases: keeps the clusters on which words are evaluated, for inputs that differ only in their options.
+    /// - Parameter bases: keeps the clusters on which words are evaluated, for inputs that differ only in options.
     package static func draft(for input: ModelInput, reusing bases: Bases = Bases()) throws(ModelError) -> InputDraft? {
         try draft(for: input, isResizedLater: false, bases)
     }

@@ -59,7 +59,8 @@ package struct DowntimeRange: Sendable {
 }
 
 extension Assessment {
-    /// Repeats the result's runs with drawn inputs. Nil if writes never stop or mostly stay stopped, with few runs, or for a long scenario.
+    /// Repeats the result's runs with drawn inputs. Nil if writes never stop or mostly stay stopped, with few runs,
+    /// or for a long scenario.
     package func range(of result: FaultResult) throws(Interrupted) -> DowntimeRange? {
         if case .scenario(let own) = result.faults[0], own.end > DowntimeRange.longestScenario { return nil }
         let runs: [FaultRun] = Array(result.runs.prefix(effort.isFixed ? .max : DowntimeRange.usualRuns))

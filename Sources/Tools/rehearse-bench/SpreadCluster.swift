@@ -58,7 +58,8 @@ struct SpreadCluster {
                 ]
             }
             let text: String = lines.sorted { $0.seconds < $1.seconds }.map {
-                "1:\(pod < masters ? "M" : "S") 01 Mar 2026 12:00:\(String(format: "%06.3f", $0.seconds)) * \($0.text)\n"
+                let time = String(format: "01 Mar 2026 12:00:%06.3f", $0.seconds)
+                return "1:\(pod < masters ? "M" : "S") \(time) * \($0.text)\n"
             }.joined()
             try Data(text.utf8).write(to: folder.appending(path: "redis-\(pod).log"))
         }

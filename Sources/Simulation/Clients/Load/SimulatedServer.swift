@@ -32,7 +32,7 @@ struct SimulatedServer {
 
     /// When the first request that has not been served arrives; `.max` on an idle server.
     private(set) var nextArrival: Int64 = .max
-    /// The time from `nextArrival` to the one after it. Drawn in advance, it does not hold up the processor at a branch.
+    /// The time from `nextArrival` to the one after it. Drawn in advance, it is ready when a branch needs it.
     private var nextGap: Int64 = 0
     /// The number of requests in the last turn.
     private(set) var batchSize: Int = 0

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
 # The forecast time of a resharding key by key, for two sizes.
-deploy_for_change s/redis:8.8.0/redis:7.2.11/
+deploy_without_forks s/redis:8.8.0/redis:7.2.11/
 time_resharding 400000 8
 time_resharding 4000000 10

@@ -151,28 +151,18 @@ add_shard_under_trouble() {
 
 has_printed() { grep -q "$1" apply.log; }
 
-# has_saved POD: whether the server has no child, and too few changes for `save 60 10000`.
-has_saved() {
-    replies "$1" 'since_last_save:[0-9]{1,4}[^0-9].*bgsave_in_progress:0.*aof_rewrite_in_progress:0.*scheduled:0' \
-        INFO persistence
-}
-
-# A bulk load makes every server save a snapshot up to a minute later, and all of them share the lab's cores.
-save_snapshots() {
-    local pod
-    for pod in $(list_pods | cut -d' ' -f1); do
-        wait_until "$statefulset-$pod starts a snapshot" replies "$pod" started BGSAVE
-        wait_until "$statefulset-$pod has saved its keys" has_saved "$pod"
-    done
+# deploy_without_forks EDIT: like deploy_for_change. A bulk load or a move of slots would start snapshots and AOF
+# rewrites at random moments, and their children would take the lab's cores from the servers.
+deploy_without_forks() {
+    printf '    %s\n' 'save ""' 'auto-aof-rewrite-percentage 0' >>manifests/config.yaml
+    deploy_for_change "$1"
 }
 
 # time_resharding KEYS PODS: adds a shard, and compares the time in which slots move with the forecast.
 # The forecast gets the lab's measured latency, and no time for an fsync, because the volumes are in memory.
-# It gets no writes, so the snapshots of the bulk load are saved first.
 time_resharding() {
     local latency start measured forecast
     fill_all_slots "$1"
-    save_snapshots
     start=${EPOCHREALTIME/./}
     redis 0 -r 20000 PING >/dev/null
     latency=$(((${EPOCHREALTIME/./} - start) / 40000))
