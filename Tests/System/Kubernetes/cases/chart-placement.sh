@@ -6,7 +6,7 @@ start_pods "node1 node2 node3 node2 node3 node1" helm install cache ./chart -n s
 form_cluster 6
 save_state
 input=(--chart ./chart -f values.yaml --release cache --namespace shop state.yaml nodes.txt)
-ask rehearse "${input[@]}" --patch fix
+ask rehearse "${input[@]}" --skip data-moves --patch fix
 check "a drain is too slow without the patch" not rehearse "${input[@]}" --fail-on drain:1s --no-advice
 check "a drain is fast with the patch laid over the input" rehearse "${input[@]}" fix --fail-on drain:1s --no-advice
 apply_patch 6
