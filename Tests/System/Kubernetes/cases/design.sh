@@ -44,7 +44,8 @@ check "the masters are on three workers" masters_are_spread
 start_writer
 
 step "the running cluster passes the design's policy"
-kubectl rehearse -n shop --policy fix/rehearse.policy --no-advice --quiet
+# The lab declares its volumes as NFS, on a server that is on none of the workers.
+kubectl rehearse -n shop --policy fix/rehearse.policy --no-advice --quiet --set environment.nfs.server=outside
 
 ask rehearse fix --no-advice --fail-on lose-worker,delete-master
 delete_master "$(promised delete-master)"
