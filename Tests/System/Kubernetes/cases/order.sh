@@ -7,6 +7,11 @@ fill_all_slots 6000
 kubectl get persistentvolumes -o json | jq '.items |= map(select(.status.phase == "Available"))' >spare.json
 kubectl delete -f spare.json
 size=(rehearse capacity state.yaml nodes.txt --set "demand.keys=${keys:?}" --set demand.reads=150k --runs 2 --fail-on full)
+# Without the rejoin hook, a rolling restart strands the replica of a new shard, so the order would get no plan.
+start_dns
+ask kubectl rehearse -n shop --goal restart-all --runs 4 --patch fix
+apply_patch 6
+rm -r fix
 save_dump
 check "the workload does not fit" not ask "${size[@]}" --patch fix
 answer '.cures[0].set | join(" ")' | tee -a summary
