@@ -60,7 +60,8 @@ struct QuestionBenchmark {
             let input = try QuestionInput(pods: pods, seed: seed, in: folder)
             for question in questions where question.ownGoal == nil || pods == 6 {
                 let goal: Double = question.ownGoal ?? usualGoal
-                let words: [String] = question.words + input.options + ["--jobs", "1"]
+                let words: [String] =
+                    question.words + input.options + (question.command == "check" ? [] : ["--jobs", "1"])
                 func measure(through interface: String, _ commandLine: [String]) throws -> ProcessCost? {
                     let name: String = "\(interface)-\(pods): \(question.name)"
                     guard word.map(name.contains) ?? true else { return nil }
