@@ -55,7 +55,7 @@ package struct LatencyCheck {
             // A clear miss is not worth more runs.
             let lower: Double = (1 + amounts.headroom) * (1 - 2 * Self.noise)
             guard planned.use(at: lower) > 1 else { return forecast(of: model, at: amounts, in: months) }
-            return Reach(factor: min(lower, coarseStudy(of: model, at: amounts)?.largestFactor()?.value ?? 0))
+            return Reach(factor: min(lower, coarseStudy(of: model, at: amounts)?.largestLoad()?.factor.value ?? 0))
         }
         planned.maxRoundTrips = Self.coarseRoundTrips
         let end: Double? = RequestForecast.lastMonth(
@@ -102,7 +102,7 @@ package struct LatencyCheck {
     }
 
     private func forecast(of model: CapacityModel, at amounts: Demand, in months: Double) -> Reach {
-        func factorOfOneRun() -> Double { study(of: model, at: amounts)?.largestFactor()?.value ?? 0 }
+        func factorOfOneRun() -> Double { study(of: model, at: amounts)?.largestLoad()?.factor.value ?? 0 }
         guard
             let forecast = RequestForecast(
                 model, seed: seed, effort: .runs(runCount, months: months), shouldStop: shouldStop)

@@ -116,9 +116,10 @@ package struct SlotSets: Sendable {
 
     /// Whether the set at index `candidate` equals `set` with `part` put in (if `present`) or taken out.
     private func matches(_ candidate: Int, _ set: SlotSetID, withPart part: Int, present: Bool) -> Bool {
-        guard members[candidate][part] == present else { return false }
-        for other in members[candidate].indices
-        where other != part && members[candidate][other] != members[Int(set)][other] {
+        let (one, another): (Range<Int>, Range<Int>) = (spans[candidate], spans[Int(set)])
+        guard (one.contains(part) && members[candidate][part]) == present else { return false }
+        for other in one where other != part && members[candidate][other] != members[Int(set)][other] { return false }
+        for other in another where other != part && members[candidate][other] != members[Int(set)][other] {
             return false
         }
         return true

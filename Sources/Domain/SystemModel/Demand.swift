@@ -263,7 +263,8 @@ package struct Demand: Sendable {
 
     /// The source of a setting; nil if it has its default value.
     package func source(of path: String) -> String? {
-        let source = provenance.first { $0.path == path || $0.path.hasPrefix("\(path)[") }?.source
+        let entryPrefix: String = "\(path)["
+        let source = provenance.first { $0.path == path || $0.path.utf8.starts(with: entryPrefix.utf8) }?.source
         let isDefault = source == Environment.Provenance.defaultSource || source == Server.defaultRateSource
         return isDefault ? nil : source
     }

@@ -1,5 +1,7 @@
 import ClusterModel
 import DiscreteEvent
+import Glibc
+import Randomness
 import RedisCluster
 import SystemModel
 import Testing
@@ -9,7 +11,7 @@ import Testing
 @Suite("Kept runs of the load simulation")
 struct LoadRunTests {
     private func outcomes(_ setup: LoadSetup) -> (kept: LoadOutcome, fresh: LoadOutcome) {
-        var simulation = LoadSimulation(setup, factor: 1, seconds: 2, seed: 1, runNumber: 0)
+        var simulation = LoadSimulation(setup, seconds: 2, seed: 1, runNumber: 0)
         return (LoadRun(setup, factor: 1, seconds: 2, seed: 1, runNumber: 0).outcome, simulation.run())
     }
 
@@ -26,5 +28,49 @@ struct LoadRunTests {
             let (kept, fresh) = outcomes(setup)
             #expect(kept == fresh)
         }
+    }
+
+    @Test(
+        "Servers with disks of their own don't delay the first", arguments: [RedisConf.AppendFsync.always, .everysec])
+    func ownDisks(appendFsync: RedisConf.AppendFsync) {
+        var setup: LoadSetup = PlainLoad.setup(reads: 5000, writes: 2000, servers: 4, appendFsync: appendFsync)
+        #expect(setup.withoutUnrelatedServers == setup)
+        setup.storage.onNFS = false
+        for rewriting in [0, 1, 3] {
+            setup.rewriting = rewriting
+            #expect(outcomes(setup.withoutUnrelatedServers).fresh.latency == outcomes(setup).fresh.latency)
+        }
+    }
+
+    /// Erlang's formula for the M/D/1 queue gives the fraction of requests that wait for at most 1 and 3 service times.
+    @Test("With one connection, the waits are those of queueing theory", arguments: [0.3, 0.7])
+    func queueingTheory(load: Double) {
+        var setup: LoadSetup = PlainLoad.setup(reads: load * 60_000, writes: load * 40_000)
+        setup.thread.connections = 1
+        var simulation = LoadSimulation(setup, seconds: 20, seed: 1, runNumber: 0)
+        let outcome: LoadOutcome = simulation.run()
+        #expect(abs(Double(outcome.requests) / (load * 2e6) - 1) < 0.005)
+        for wait in [1, 3] {
+            let terms: [Double] = (0...wait).map { k in
+                let x: Double = load * Double(k - wait)
+                return pow(x, Double(k)) / tgamma(Double(k + 1)) * exp(-x)
+            }
+            let measured: Double = 1 - outcome.latency.fraction(above: Double(wait + 1) * 10_000)
+            #expect(abs(measured - (1 - load) * terms.reduce(0, +)) < 0.01)
+        }
+    }
+
+    @Test("Groups have the stated writes and slow commands on average", arguments: [1, 1.5, 2.5, 16])
+    func commands(pipelining: Double) {
+        var thread = ServerThread(turnTime: 0, requestTime: 0, readTime: 1e-6, writeTime: 3e-6)
+        thread.pipelining = pipelining
+        thread.slowCommands = [Demand.SlowCommand(name: "KEYS", share: 0.1, time: 1e-5)]
+        var backlog = RequestBacklog(
+            LoadSetup.Server(reads: 70_000, writes: 30_000), thread: thread, arrivals: RandomStream(key: 1),
+            commands: RandomStream(key: 2))
+        let batch: RequestBacklog.Batch = backlog.take(until: 4_000_000_000, most: .max)
+        #expect(abs(batch.trips * pipelining / 400_000 - 1) < 0.02)
+        #expect(abs(batch.writes / 120_000 - 1) < 0.02)
+        #expect(abs(batch.seconds / (400_000 * 2.6e-6) - 1) < 0.02)
     }
 }

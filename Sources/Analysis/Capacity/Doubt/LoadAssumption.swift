@@ -164,7 +164,7 @@ extension CapacityModel {
         func limit(of end: Demand) -> Double {
             var study = LoadStudy(replacingDemand(by: end), at: end, seed: seed, runCount: 1, shouldStop: shouldStop)
             study?.maxRoundTrips = RequestForecast.roundTripsOfShortRun
-            return study?.largestFactor()?.value ?? factor
+            return study?.largestLoad()?.factor.value ?? factor
         }
         let assumptions: [LoadAssumption] = openAssumptions
         let shift: Double = demand.isMeasured ? Self.latencyShift : 1

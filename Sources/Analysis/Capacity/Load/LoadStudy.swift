@@ -51,7 +51,10 @@ package struct LoadStudy {
     package func use(at factor: Double) -> Double {
         guard let saturatingFactor = setup.saturatingFactor else { return 0 }
         guard factor < saturatingFactor else { return .infinity }
-        let outcome: LoadOutcome = outcome(factor: factor, runNumber: 0)
+        return use(outcome(factor: factor, runNumber: 0))
+    }
+
+    private func use(_ outcome: LoadOutcome) -> Double {
         let failed: Double = failedShare(outcome)
         return max(
             outcome.latency.quantile(expectations.quantile) / 1e9 / expectations.latency,
@@ -83,7 +86,7 @@ package struct LoadStudy {
 
     /// The results at `factor` times today's load; nil if the study is stopped or there are no requests.
     package func answers(factor: Double = 1) -> Answers? {
-        guard let outcomes = resultsOfRuns({ outcome(factor: factor, runNumber: $0) }) else { return nil }
+        guard let outcomes = resultsOfRuns({ outcome(of: setup, factor: factor, runNumber: $0) }) else { return nil }
         let requests = outcomes.reduce(0) { $0 + $1.requests }
         guard requests > 0, let failed = Summary(outcomes.map(failedShare)),
             let commits = Summary(outcomes.map(\.commitsPerSecond)), let busy = Summary(outcomes.map(\.storageBusy))
@@ -120,38 +123,53 @@ package struct LoadStudy {
         return widened
     }
 
-    /// The largest multiple of today's reads and writes that meets the expectations. Each run searches over loads with
-    /// common random numbers, and the result is the mean of the runs with Student's interval. Nil without load.
+    /// The result of the search for the largest load. Loads are multiples of today's reads and writes.
+    package struct LargestLoad {
+        /// The mean of the runs, with Student's interval.
+        package let factor: Estimate
+        let factorOfFirstRun: Double
+        /// The latency at the target's quantile for each load that the first run has tried, ns.
+        let latencies: [Double: Double]
+    }
+
+    /// The largest load that meets the expectations. Each run searches over loads with common random numbers. Nil
+    /// without load.
     ///
-    /// - Parameters:
-    ///   - distant: a result that is clearly above this multiple gets fewer and shorter runs.
-    ///   - observe: gets each load that the first run tries, and its latency at the target's quantile in ns.
-    package func largestFactor(distant: Double = .infinity, observe: (Double, Double) -> Void = { _, _ in })
-        -> Estimate?
-    {
+    /// - Parameter distant: a result that is clearly above this multiple gets fewer and shorter runs.
+    package func largestLoad(distant: Double = .infinity) -> LargestLoad? {
         guard let saturatingFactor = setup.saturatingFactor else { return nil }
         var coarse: LoadStudy = self
         coarse.maxRoundTrips = RequestForecast.roundTripsOfShortRun
-        if maxRoundTrips > coarse.maxRoundTrips, use(at: RequestForecast.errorOfShortRun * distant) <= 1 {
-            return coarse.largestFactor(distant: distant, observe: observe)
+        let hasLongRuns: Bool = maxRoundTrips > coarse.maxRoundTrips
+        if hasLongRuns, use(at: RequestForecast.errorOfShortRun * distant) <= 1 {
+            return coarse.largestLoad(distant: distant)
         }
-        let loads = LoadScale(highest: saturatingFactor)
-        // Runs differ little, so each search starts from the previous result.
-        var lastPassingStep: Int? = expectedUtilization.map(LoadScale.step)
+        let loads = LoadScale(highest: saturatingFactor, requests: setup.servers[0].reads + setup.servers[0].writes)
+        var latencies: [Double: Double] = [:]
+        func search(_ study: LoadStudy, runNumber: Int, near guess: Double?) -> Double {
+            loads.limit(near: guess) { factor in
+                let outcome: LoadOutcome = study.outcome(factor: factor, runNumber: runNumber)
+                if runNumber == 0 { latencies[factor] = outcome.latency.quantile(expectations.quantile) }
+                return use(outcome)
+            }
+        }
+        // Only short runs search the whole scale. Each further search begins at the results before it.
+        var guess: Double? = expectedUtilization.map { $0 * saturatingFactor }
+        if guess == nil, hasLongRuns { guess = search(coarse, runNumber: 0, near: nil) }
         var factors: [Double] = []
         for runNumber in 0..<runCount {
             if shouldStop() { return nil }
-            lastPassingStep = loads.last(near: lastPassingStep) { factor in
-                let outcome = outcome(factor: factor, runNumber: runNumber)
-                if runNumber == 0 { observe(factor, outcome.latency.quantile(expectations.quantile)) }
-                return meetsExpectations(outcome)
-            }
-            factors.append(lastPassingStep.map(loads.between) ?? 0)
+            factors.append(search(self, runNumber: runNumber, near: guess))
+            guess = Summary(factors)?.mean
             guard runNumber > 0, let mean = Summary(factors)?.meanEstimate() else { continue }
             let isPrecise: Bool = runNumber >= 2 && mean.interval.low > (1 - Self.precision) * mean.value
             if mean.interval.low > distant || isPrecise && runCount <= RequestForecast.usualRuns { break }
         }
-        return Summary(factors).map { clampingInterval($0.meanEstimate(), 0, .infinity) }
+        return Summary(factors).map {
+            LargestLoad(
+                factor: clampingInterval($0.meanEstimate(), 0, .infinity), factorOfFirstRun: factors[0],
+                latencies: latencies)
+        }
     }
 
     /// The search and the runs at today's load have their own noise. Near the limit, those runs decide on which side
@@ -172,18 +190,18 @@ package struct LoadStudy {
         return results
     }
 
-    private func meetsExpectations(_ outcome: LoadOutcome) -> Bool {
-        outcome.latency.quantile(expectations.quantile) <= expectations.latency * 1e9
-            && failedShare(outcome) <= 1 - expectations.availability
-    }
-
     /// The fraction of requests that exceed the client timeout.
     private func failedShare(_ outcome: LoadOutcome) -> Double {
         outcome.latency.fraction(above: expectations.timeout * 1e9)
     }
 
-    /// One run, with the children and the pauses weighted by the part of the time that they take.
+    /// A run of which only the latency is needed.
     private func outcome(factor: Double, runNumber: Int) -> LoadOutcome {
+        outcome(of: setup.withoutUnrelatedServers, factor: factor, runNumber: runNumber)
+    }
+
+    /// One run, with the children and the pauses weighted by the part of the time that they take.
+    private func outcome(of setup: LoadSetup, factor: Double, runNumber: Int) -> LoadOutcome {
         func simulate(_ setup: LoadSetup, seconds: Double) -> LoadOutcome {
             LoadRun(setup, factor: factor, seconds: seconds, seed: seed, runNumber: runNumber).outcome
         }

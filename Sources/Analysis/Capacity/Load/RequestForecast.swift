@@ -46,7 +46,7 @@ package struct RequestForecast: Sendable {
     /// - Parameters:
     ///   - rival: the multiple of today's requests at which the first other limit is reached.
     ///   - similar: the forecast of a similar cluster, from whose result the search for the highest traffic begins.
-    ///     That takes two loads in place of eleven if the change does not affect the requests.
+    ///     That takes two loads in place of nine if the change does not affect the requests.
     package init?(
         _ model: CapacityModel, seed: UInt64, effort: Effort = .quick, rival: Double = 1,
         near similar: RequestForecast? = nil, shouldStop: @escaping () -> Bool = { false }
@@ -64,13 +64,12 @@ package struct RequestForecast: Sendable {
             study?.expectedUtilization = similar?.utilization
             return study
         }
-        var tried: [(factor: Double, nanoseconds: Double)] = []
         guard let today = study(at: demand), let saturatingFactor = today.setup.saturatingFactor,
             let thread = model.limits(demand, .server).first(where: { $0.name == .thread }),
             let answers = today.answers(),
-            let found = today.largestFactor(distant: distant, observe: { tried.append(($0, $1)) })
+            let found = today.largestLoad(distant: distant)
         else { return nil }
-        let factor: Double = today.reconciling(found.value, with: answers)
+        let factor: Double = today.reconciling(found.factor.value, with: answers)
         let isClose: Bool = [1, rival].contains { max($0, factor) < Self.errorOfShortRun * min($0, factor) }
         if runs == nil, isClose,
             let exact = Self(
@@ -82,7 +81,7 @@ package struct RequestForecast: Sendable {
         let highest: Double = factor * demand.requests
         let byTraffic: Double? = LimitForecast.firstMonth { demand.after(months: $0).requests > highest }
         // The first run repeats below, so its own deviation from the mean must not count as an effect of the data.
-        let met: Double = tried.filter { $0.nanoseconds <= demand.expectations.latency * 1e9 }.map(\.factor).max() ?? 0
+        let met: Double = found.factorOfFirstRun
         let isDistant: Bool = factor > Self.errorOfShortRun * distant
         let early: Double? = Self.lastMonth(of: demand, in: 0...(byTraffic ?? .infinity)) {
             study(at: $0, isShort: isDistant)?.use(at: 0.95 * min(1, met / factor)) ?? 0 <= 1
@@ -100,7 +99,9 @@ package struct RequestForecast: Sendable {
         latency = thread.ratio < 1 ? answers.expected.value / 1e9 : .infinity
         highestTraffic = highest
         utilization = factor / saturatingFactor
-        latencyByLoad = ([(1, answers.expected.value)] + tried).sorted { $0.factor < $1.factor }
+        latencyByLoad = found.latencies.merging([1: answers.expected.value]) { $1 }.sorted { $0.key < $1.key }.map {
+            ($0.key, $0.value)
+        }
         self.answers = runs == nil ? answers : today.widening(answers, forThroughputWithin: model.uncertainty(at: 1))
     }
 

@@ -192,9 +192,9 @@ extension CapacityModel {
     private func workerLostLimits(_ amounts: Demand, _ serverUses: [ServerUse]) -> [LimitUse] {
         var memory: [LimitUse] = []
         var network: [LimitUse] = []
-        for lost in usedWorkers(serverUses) {
+        for (lost, loads) in situationsByLoss(amounts, serverUses) {
             let name = site.workers[lost].name
-            for (index, load) in situations(amounts, serverUses, without: [lost]).enumerated() where index != lost {
+            for (index, load) in loads.enumerated() where index != lost {
                 let worker = site.workers[index]
                 let memoryAfterLoss = LimitUse.Loss(of: name, exhausting: "memory", of: worker.name)
                 let networkAfterLoss = LimitUse.Loss(of: name, exhausting: "network", of: worker.name)

@@ -124,11 +124,17 @@ package struct CapacityModel: Sendable {
 
     /// Every server's resource use at the given workload, without the workers that are lost.
     package func uses(_ amounts: Demand, without lost: Set<Int> = []) -> [ServerUse] {
+        var usesByKind: [ServerKind: ServerUse] = [:]
+        return uses(amounts, without: lost, reusing: &usesByKind)
+    }
+
+    /// Servers of one kind have the same use, so it is computed once per kind. Large clusters have few kinds.
+    func uses(_ amounts: Demand, without lost: Set<Int>, reusing usesByKind: inout [ServerKind: ServerUse])
+        -> [ServerUse]
+    {
         let servers = site.servers(without: lost)
         var replicas = [Int](repeating: 0, count: profile.shards.count)
         for server in servers where !server.isMaster { replicas[server.shard] += 1 }
-        // Servers of one kind have the same use, so it is computed once per kind. Large clusters have few kinds.
-        var usesByKind: [ServerKind: ServerUse] = [:]
         return servers.map { server in
             let kind = ServerKind(
                 shard: profile.shards[server.shard], isMaster: server.isMaster, replicas: replicas[server.shard],
@@ -156,7 +162,7 @@ package struct CapacityModel: Sendable {
     }
 
     /// Everything besides the workload that a server's resource use depends on.
-    private struct ServerKind: Hashable {
+    struct ServerKind: Hashable {
         var shard: LoadProfile.Shard
         var isMaster: Bool
         /// The number of replicas in its shard.

@@ -48,26 +48,46 @@ extension CapacityModel {
     func situations(
         _ amounts: Demand, _ normalUses: [ServerUse], without lost: Set<Int>
     ) -> [CapacityPlan.WorkerUse.Situation] {
-        let usesAfterFailover: [ServerUse] = lost.isEmpty ? normalUses : uses(amounts, without: lost)
-        let usesByWorker: [Int?: [ServerUse]] = Dictionary(grouping: usesAfterFailover, by: \.server.worker)
+        situations(after: lost.isEmpty ? normalUses : uses(amounts, without: lost), normalUses, without: lost)
+    }
+
+    /// The loads of the workers after the loss of each one that has a server.
+    func situationsByLoss(_ amounts: Demand, _ normalUses: [ServerUse])
+        -> [(lost: Int, workers: [CapacityPlan.WorkerUse.Situation])]
+    {
+        var usesByKind: [ServerKind: ServerUse] = [:]
+        return usedWorkers(normalUses).map { lost in
+            let remaining: [ServerUse] = uses(amounts, without: [lost], reusing: &usesByKind)
+            return (lost, situations(after: remaining, normalUses, without: [lost]))
+        }
+    }
+
+    private func situations(after remaining: [ServerUse], _ normalUses: [ServerUse], without lost: Set<Int>)
+        -> [CapacityPlan.WorkerUse.Situation]
+    {
+        // A use is too large to copy for each pair of workers.
+        var indicesByWorker = [[Int]](repeating: [], count: site.workers.count)
+        for index in remaining.indices {
+            if let worker = remaining[index].server.worker { indicesByWorker[worker].append(index) }
+        }
         let displaced: [ServerUse] = normalUses.filter { $0.server.worker.map(lost.contains) == true }
         let shardsLost: Int = lost.isEmpty ? 0 : site.shardsLost(without: lost)
         return site.workers.indices.map { worker in
-            let own: [ServerUse] = usesByWorker[worker] ?? []
-            let arrivals: [ServerUse] = recreated(displaced, on: worker, besides: own.count, without: lost)
-            let largest: Double = own.sum { $0.largest.resident }
-            let sentToStorage: Double = site.onNFS ? own.sum { $0.files.written } : 0
+            let own: [Int] = indicesByWorker[worker]
+            let arrivals: [Int] = recreated(displaced, on: worker, besides: own.count, without: lost)
+            let largest: Double = own.sum { remaining[$0].largest.resident }
+            let sentToStorage: Double = site.onNFS ? own.sum { remaining[$0].files.written } : 0
             return CapacityPlan.WorkerUse.Situation(
                 lost: lost.min().map { site.workers[$0].name },
                 pods: own.count,
-                masters: own.count(where: \.server.isMaster),
+                masters: own.count { remaining[$0].server.isMaster },
                 podsWithAll: own.count + arrivals.count,
-                steady: own.sum { $0.steady },
+                steady: own.sum { remaining[$0].steady },
                 largest: largest,
-                largestWithAll: largest + arrivals.sum { $0.largest.resident },
-                threads: own.sum { $0.mainThread.leastCores },
-                sent: own.sum { $0.network.sent } + sentToStorage,
-                received: own.sum { $0.network.received },
+                largestWithAll: largest + arrivals.sum { displaced[$0].largest.resident },
+                threads: own.sum { remaining[$0].mainThread.leastCores },
+                sent: own.sum { remaining[$0].network.sent } + sentToStorage,
+                received: own.sum { remaining[$0].network.received },
                 shardsLost: shardsLost)
         }
     }
@@ -75,14 +95,15 @@ extension CapacityModel {
     /// The most pods that the scheduler puts into this much memory. The cap keeps unlimited room a finite number.
     static func pods(requesting bytes: Double, in room: Double) -> Int { Int(min(max(0, room) / max(1, bytes), 1e6)) }
 
-    /// The displaced pods that are recreated on `worker`. Unschedulable pods stay Pending, and use no memory.
+    /// The indices of the displaced pods that are recreated on `worker`. Unschedulable pods use no memory.
     private func recreated(
         _ displaced: [ServerUse], on worker: Int, besides ownPods: Int, without lost: Set<Int>
-    ) -> [ServerUse] {
-        let candidates: [ServerUse] = displaced.filter { $0.server.fallbackWorkers.contains(worker) }
-        if candidates.contains(where: \.server.isApart) { return Array(candidates.prefix(1)) }
+    ) -> [Int] {
+        let candidates: [Int] = displaced.indices.filter { displaced[$0].server.fallbackWorkers.contains(worker) }
+        if candidates.contains(where: { displaced[$0].server.isApart }) { return Array(candidates.prefix(1)) }
         // The pods spread evenly. The one with the fewest surviving workers to go to decides over how many.
-        let choices: [Int] = candidates.map(\.server.fallbackWorkers).map { $0.count - lost.count(where: $0.contains) }
+        let choices: [Int] = candidates.map { displaced[$0].server.fallbackWorkers }
+            .map { $0.count - lost.count(where: $0.contains) }
         let workerCount: Int = max(1, choices.min() ?? 1)
         let evenShare: Int = (candidates.count + workerCount - 1) / workerCount
         // The requests limit the share, but one pod always counts, even on a worker that has no room for it.
@@ -97,20 +118,17 @@ extension CapacityModel {
 
     /// The use of every worker, with all present and after the loss of each other one.
     func workers(_ normalUses: [ServerUse]) -> [CapacityPlan.WorkerUse] {
-        let losses: [Int?] = [nil] + usedWorkers(normalUses)
-        let loadsByLoss = losses.map { lostWorker in
-            let lostWorkers: Set<Int> = lostWorker.map { [$0] } ?? []
-            return (lost: lostWorker, workers: situations(demand, normalUses, without: lostWorkers))
-        }
+        let today: [CapacityPlan.WorkerUse.Situation] = situations(demand, normalUses, without: [])
+        let loadsByLoss = situationsByLoss(demand, normalUses)
         return site.workers.indices.map { index in
             CapacityPlan.WorkerUse(
                 name: site.workers[index].name, memoryBytes: site.workers[index].memoryBytes,
                 cores: site.workers[index].cores,
-                situations: loadsByLoss.filter { $0.lost != index }.map { $0.workers[index] })
+                situations: [today[index]] + loadsByLoss.filter { $0.lost != index }.map { $0.workers[index] })
         }
     }
 }
 
-extension [ServerUse] {
-    fileprivate func sum(of amount: (ServerUse) -> Double) -> Double { reduce(0) { $0 + amount($1) } }
+extension [Int] {
+    fileprivate func sum(of amount: (Int) -> Double) -> Double { reduce(0) { $0 + amount($1) } }
 }

@@ -127,7 +127,7 @@ package struct OverviewHeadline {
             }
             return "\(condition(failed)), \(harm.phrase)"
         }
-        let eventsText = survivedEvents(count: events.count)
+        let eventsText = survivedEvents(events)
         let prefix = events.lazy.map(uncertaintyPrefix).first { !$0.isEmpty } ?? ""
         let workers: Int? = events.contains(where: \.kind.dependsOnPlacement) ? state.model.assumedWorkerCount : nil
         let caveat: String = Phrase.condition(assumedWorkers: workers) + placementCaveat
@@ -150,9 +150,12 @@ package struct OverviewHeadline {
         return "you have \(Phrase.count(count, "worker")) and "
     }
 
-    /// A phrase such as "all 9 events". `count` excludes the accepted risks.
-    private func survivedEvents(count: Int) -> String {
-        let acceptedCount = study.events.count - count
+    /// A phrase such as "all 9 events". Like the page, it counts the cases of one kind as one event.
+    ///
+    /// - Parameter events: without the accepted risks.
+    private func survivedEvents(_ events: [OverviewEvent]) -> String {
+        let acceptedCount: Int = study.events.count - events.count
+        let count: Int = Set(events.map(\.kind)).count
         if acceptedCount > 0 { return "all events but the accepted \(acceptedCount == 1 ? "one" : "ones")" }
         switch count {
         case 1: return "this event"

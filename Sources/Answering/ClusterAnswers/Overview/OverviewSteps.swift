@@ -124,7 +124,7 @@ extension OverviewSurvey {
         // The line of an event that fails with a full dataset names the size at which it does.
         let failingIfFull = report.study.events.filter { $0.result.failureIfFull != nil }.map(\.kind)
         report.study.add(try report.study.breakingPoints(of: failingIfFull))
-        guard scope != .gate else { return }
+        guard scope != .gate else { return try report.study.findInterventions(for: []) }
         progress.begin("manual recovery")
         // After a restart of all pods, the repair of a huge cluster takes longer to simulate than all events together.
         let skipsRestart: Bool = onlyEvents == nil && SampleSize(state.model).isHuge

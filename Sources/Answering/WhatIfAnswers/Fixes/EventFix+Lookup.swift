@@ -14,10 +14,14 @@ extension EventFix {
         guard !SampleSize(asked.today.model).isLarge, asked.today.model.defect == nil else { return nil }
         let question = WhatIfQuestion(scenario: kind.rawValue, parameters: [])
         let assessment: Assessment = asked.assessment(of: asked.today)
-        guard let event = try WhatIfSide(asked.today, question).firstEvent(in: assessment),
-            let chosen = try ChosenFix(for: event, in: QuestionLab(asked, question, unfixed: assessment)),
-            let best = chosen.best
-        else { return nil }
+        let found: ChosenFix? = try options.showing(
+            { "Problem: the cluster does not survive \(kind.rawValue)." }, "Simulating fixes"
+        ) {
+            try WhatIfSide(asked.today, question).firstEvent(in: assessment).flatMap {
+                try ChosenFix(for: $0, in: QuestionLab(asked, question, unfixed: assessment))
+            }
+        }
+        guard let chosen = found, let best = chosen.best else { return nil }
         let words: String = best.changes.compactMap(\.word).joined(separator: " ")
         let isBare: Bool = asked.today.model.kubernetes == nil
         return (chosen.title(of: best), isBare ? words.replacing("workers=", with: "hosts=") : words)

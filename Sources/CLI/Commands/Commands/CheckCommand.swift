@@ -59,7 +59,7 @@ struct CheckCommand: ParsableCommand {
     }
 
     func run() throws {
-        let input = try system.input()
+        let input = try system.input(isQuiet: progress.isQuiet)
         if timeFsyncs { return try Self.printLatency(of: input.read().model, input) }
         let loaded = try input.load()
         if serversToAsk {

@@ -1,11 +1,19 @@
-/// A node with the pods that are assigned to it: upstream's NodeInfo.
-struct NodeSnapshot {
+/// A node with the pods that are assigned to it: upstream's NodeInfo. It is a class, because every filter and score
+/// would otherwise copy its dozens of references.
+final class NodeSnapshot {
     let node: KubernetesNode
     let pods: [Pod]
     /// The sum of the requests as written; an omitted request counts as 0.
     let requested: Resources
     /// The sum of the requests, with upstream's defaults for omitted ones.
     let nonZeroRequested: Resources
+
+    init(_ node: KubernetesNode, _ totals: PlacedPodTotals.NodeTotals) {
+        self.node = node
+        pods = totals.pods
+        requested = totals.requested
+        nonZeroRequested = totals.nonZero
+    }
 
     var name: String { node.name }
 }
@@ -30,8 +38,7 @@ struct ClusterSnapshot {
                 if !totals.pods.isEmpty { combined.add(totals) }
                 totals = combined
             }
-            return NodeSnapshot(
-                node: node, pods: totals.pods, requested: totals.requested, nonZeroRequested: totals.nonZero)
+            return NodeSnapshot(node, totals)
         }
     }
 }

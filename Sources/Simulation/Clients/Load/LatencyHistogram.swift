@@ -2,15 +2,16 @@
 package struct LatencyHistogram: Sendable, Equatable {
     /// A cell is identified by the exponent of a `Double` and the first six bits of its mantissa.
     private static let ignoredBits: UInt64 = 46
-    private var weights = [Double](repeating: 0, count: 4096)
+    private static let cells: Int = 4096
+    private var weights = [Double](repeating: 0, count: Self.cells)
     private var total = 0.0
 
     package init() {}
 
-    private func cell(of nanoseconds: Double) -> Int {
+    private static func cell(of nanoseconds: Double) -> Int {
         guard nanoseconds >= 1 else { return 0 }
         let cell = (nanoseconds.bitPattern &- (1.0).bitPattern) >> Self.ignoredBits
-        return min(Int(truncatingIfNeeded: cell) &+ 1, weights.count &- 1)
+        return min(Int(truncatingIfNeeded: cell) &+ 1, cells &- 1)
     }
 
     private func middle(of cell: Int) -> Double {
@@ -19,8 +20,16 @@ package struct LatencyHistogram: Sendable, Equatable {
 
     /// In nanoseconds; negative values count as zero.
     package mutating func add(_ nanoseconds: Double) {
-        weights[cell(of: nanoseconds)] += 1
-        total += 1
+        add(count: 1) { _ in nanoseconds }
+    }
+
+    /// Adds the latency of each index below `count`, in order.
+    @inline(__always)
+    mutating func add(count: Int, nanoseconds: (Int) -> Double) {
+        weights.withUnsafeMutableBufferPointer { weights in
+            for index in 0..<count { weights[Self.cell(of: nanoseconds(index))] += 1 }
+        }
+        total += Double(count)
     }
 
     /// Gives a fraction of all requests the latencies of another histogram.
@@ -47,6 +56,6 @@ package struct LatencyHistogram: Sendable, Equatable {
     }
 
     package func fraction(above nanoseconds: Double) -> Double {
-        total > 0 ? weights.dropFirst(cell(of: nanoseconds) + 1).reduce(0, +) / total : 0
+        total > 0 ? weights.dropFirst(Self.cell(of: nanoseconds) + 1).reduce(0, +) / total : 0
     }
 }

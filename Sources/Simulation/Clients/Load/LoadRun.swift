@@ -1,3 +1,4 @@
+import ClusterModel
 import Parallelism
 import SystemModel
 
@@ -6,7 +7,6 @@ import SystemModel
 /// The values of a list and the candidates of an order mostly differ in other things than their requests, so the
 /// outcomes of recent runs are kept.
 package struct LoadRun: Equatable, Sendable {
-    private let factor: Double
     private let seconds: Double
     private let seed: UInt64
     private let runNumber: Int
@@ -19,11 +19,16 @@ package struct LoadRun: Equatable, Sendable {
     ///   - factor: multiplies reads and writes.
     ///   - seconds: the simulated time, more than 0.
     package init(_ setup: LoadSetup, factor: Double, seconds: Double, seed: UInt64, runNumber: Int) {
-        self.factor = factor
-        self.seconds = seconds
+        // Equal loads that were computed in different ways differ in their last bits.
+        func rounded(_ value: Double) -> Double { Double(Float(value)) }
+        self.seconds = rounded(seconds)
         self.seed = seed
         self.runNumber = runNumber
         self.setup = setup
+        self.setup.servers = setup.servers.map {
+            LoadSetup.Server(reads: rounded(factor * $0.reads), writes: rounded(factor * $0.writes))
+        }
+        self.setup.storage.loads = []
         // These follow from the size of the data, and the simulation does not read them.
         self.setup.children = LoadSetup.Children()
         self.setup.process = Environment.Process()
@@ -33,7 +38,7 @@ package struct LoadRun: Equatable, Sendable {
 
     package var outcome: LoadOutcome {
         Self.recent.value(for: self) {
-            var simulation = LoadSimulation(setup, factor: factor, seconds: seconds, seed: seed, runNumber: runNumber)
+            var simulation = LoadSimulation(setup, seconds: seconds, seed: seed, runNumber: runNumber)
             return simulation.run()
         }
     }

@@ -96,6 +96,15 @@ package struct LoadSetup: Sendable, Equatable {
         return requestCores > 0 ? max(cores / 100, cores - housekeeping) / requestCores : nil
     }
 
+    /// The same without the servers that can't delay the first, because each has a disk of its own.
+    package var withoutUnrelatedServers: LoadSetup {
+        guard !storage.onNFS else { return self }
+        var alone: LoadSetup = self
+        alone.servers = [servers[0]]
+        alone.rewriting = min(1, rewriting)
+        return alone
+    }
+
     /// Whether a child can delay the server after its fork: through the CPU limit, or through the storage.
     package var sharesResourcesWithChild: Bool {
         (coreLimit ?? .infinity) < 2 || (storage.onNFS && storage.appendOnly && storage.appendFsync != .no)

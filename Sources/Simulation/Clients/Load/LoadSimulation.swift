@@ -35,18 +35,16 @@ package struct LoadSimulation {
     private var nextFlush: Int64 = .max
     private var outcome = LoadOutcome()
 
-    /// - Parameters:
-    ///   - factor: multiplies reads and writes.
-    ///   - seconds: the simulated time, more than 0.
-    package init(_ setup: LoadSetup, factor: Double, seconds: Double, seed: UInt64, runNumber: Int) {
+    /// - Parameter seconds: the simulated time, more than 0.
+    package init(_ setup: LoadSetup, seconds: Double, seed: UInt64, runNumber: Int) {
         func stream(_ purpose: StreamPurpose, _ entity: Int) -> RandomStream {
             RandomStream(seed: seed, runNumber: UInt64(runNumber), purpose: purpose, entity: UInt64(entity))
         }
         func server(_ index: Int) -> SimulatedServer {
-            SimulatedServer(index, of: setup, factor: factor, horizon: Int64(seconds * 1e9), stream: stream)
+            SimulatedServer(index, of: setup, horizon: Int64(seconds * 1e9), stream: stream)
         }
         var settings = setup.storage
-        settings.loads = setup.servers.map { .init(writes: factor * $0.writes, bytesPerWrite: setup.bytesPerWrite) }
+        settings.loads = setup.servers.map { .init(writes: $0.writes, bytesPerWrite: setup.bytesPerWrite) }
         self.setup = setup
         horizon = Int64(seconds * 1e9)
         syncsEveryWrite = settings.appendOnly && settings.appendFsync == .always
@@ -68,19 +66,14 @@ package struct LoadSimulation {
         }
         // The children start 7 ms apart, so that their flushes don't coincide.
         for child in 0..<setup.rewriting { events.schedule(.chunk(Int32(child)), at: Int64(child) * 7_000_000) }
-        var nextTurn = first.nextArrival
+        var nextTurn = first.requests.nextArrival
         while true {
             while let event = events.next(notAfter: min(nextTurn, horizon)) { handle(event, &events) }
             guard nextTurn <= horizon else { break }
             let end = firstTurn(at: nextTurn)
-            nextTurn = max(end, first.nextArrival)
+            nextTurn = max(end, first.requests.nextArrival)
         }
-        // The requests that still queue at the end of the run have waited at least until then.
-        while first.nextArrival < horizon {
-            outcome.latency.add(Double(horizon - first.nextArrival))
-            outcome.requests += 1
-            first.drawArrival()
-        }
+        (outcome.latency, outcome.requests) = first.requests.finish(at: horizon)
         outcome.seconds = Double(horizon) / 1e9
         outcome.commits = storage.syncCount
         outcome.storageBusy = min(1, storage.busyTime / Double(horizon))
@@ -97,8 +90,7 @@ package struct LoadSimulation {
             outcome.longestFreeze = max(outcome.longestFreeze, end - executedAt)
             if !syncsEveryWrite { nextFlush = end + Self.firstFlushPeriod }
         }
-        for index in 0..<first.batchSize { outcome.latency.add(Double(end - first.arrivals[index])) }
-        outcome.requests += first.batchSize
+        first.requests.reply(at: end)
         return end
     }
 
@@ -109,6 +101,7 @@ package struct LoadSimulation {
         case .turn(let server):
             let (executedAt, writes) = others[Int(server) - 1].turn(at: now)
             let end = writes > 0 ? storage.appendEnd(Int(server), writes: writes, at: executedAt, now: now) : executedAt
+            others[Int(server) - 1].requests.reply(at: end)
             scheduleTurn(of: Int(server), after: end, &events)
         case .flush(let server):
             events.schedule(event, at: storage.appendEnd(Int(server), writes: 0, at: now, now: now) + Self.flushPeriod)
@@ -120,7 +113,7 @@ package struct LoadSimulation {
     }
 
     private func scheduleTurn(of index: Int, after time: Int64, _ events: inout EventList<Event>) {
-        let begin = max(time, others[index - 1].nextArrival)
+        let begin = max(time, others[index - 1].requests.nextArrival)
         if begin <= horizon { events.schedule(.turn(Int32(index)), at: begin) }
     }
 }

@@ -150,10 +150,18 @@ struct Network: ~Copyable {
         let reachability = reachability
         var rng = lossRNG
         defer { lossRNG = rng }
+        // The packets of a burst leave at the same time, so each of the four kinds needs its probability only once.
+        var times = SIMD4<Int64>(repeating: -1)
+        var losses = SIMD4<Double>()
         return body { end, hasData, time in
-            let packet = Reachability.Packet(isOnBus: data.isOnBus, isLarge: hasData && data.isLarge)
-            let (from, to) = end == .opener ? (opener, acceptor) : (acceptor, opener)
-            return !rng.chance(reachability.loss(of: packet, from: from, to: to, at: time))
+            let kind: Int = (end == .opener ? 0 : 2) + (hasData ? 1 : 0)
+            if times[kind] != time {
+                let packet = Reachability.Packet(isOnBus: data.isOnBus, isLarge: hasData && data.isLarge)
+                let (from, to) = end == .opener ? (opener, acceptor) : (acceptor, opener)
+                losses[kind] = reachability.loss(of: packet, from: from, to: to, at: time)
+                times[kind] = time
+            }
+            return !rng.chance(losses[kind])
         }
     }
 

@@ -20,6 +20,8 @@ struct BusSleep {
     /// A `restCheck` event is pending.
     fileprivate var isCheckScheduled = false
 
+    /// The server that last prevented a short rest. It is asked first, because it probably still does.
+    var lastRestless: Int = 0
     /// Servers stop their timers after their next replicationCron; see `ParkedServers`.
     var parksServers: Bool = false
     /// The bus would be asleep now, but sleeping is disabled (`skipsIdleGossip` is false).

@@ -44,9 +44,12 @@ extension ClusterSimulation {
         }
         guard !hasSilentMaster else { return nil }
         var end = Self.never
-        for p in 0..<count where !isAway(p) {
+        for p in [sleep.lastRestless..<count, 0..<sleep.lastRestless].joined() where !isAway(p) {
             if isLoadingRDB(p), hasHeardFromAll(p) { continue }
-            guard let endOfWait = endOfWait(of: p, among: presentCount) else { return nil }
+            guard let endOfWait = endOfWait(of: p, among: presentCount) else {
+                sleep.lastRestless = p
+                return nil
+            }
             end = min(end, endOfWait)
         }
         return end

@@ -68,21 +68,29 @@ package struct Watch: Sendable {
         lastStateIsOk = Array(repeating: true, count: count)
     }
 
-    /// Stores the digest of a node table entry. Returns whether it differs from the previous one.
-    fileprivate mutating func learn(_ digest: Digest, at peer: Int, of observer: Int) -> Bool {
-        while lastDigests[observer].count <= peer {
+    /// Stores the digest of each entry of an observer's node table. Returns the entries whose digest has changed.
+    ///
+    /// - Parameter digest: nil for an entry that CLUSTER NODES does not list.
+    @inline(__always)
+    fileprivate mutating func learn(entries count: Int, of observer: Int, digest: (Int) -> Digest?) -> [PeerIndex] {
+        while lastDigests[observer].count < count {
             lastDigests[observer].append(
                 Digest(
                     id: noNode, flags: 0, master: noPeer, address: noAddress, configEpoch: 0, slots: SlotSets.empty))
         }
-        if lastDigests[observer][peer] == digest { return false }
-        lastDigests[observer][peer] = digest
-        return true
-    }
-
-    fileprivate mutating func forget(_ peer: Int, of observer: Int) {
-        guard peer < lastDigests[observer].count else { return }
-        lastDigests[observer][peer].id = noNode
+        var changed: [PeerIndex] = []
+        lastDigests[observer].withUnsafeMutableBufferPointer { known in
+            for peer in 0..<count {
+                guard let digest = digest(peer) else {
+                    known[peer].id = noNode
+                    continue
+                }
+                guard known[peer] != digest else { continue }
+                known[peer] = digest
+                changed.append(PeerIndex(peer))
+            }
+        }
+        return changed
     }
 
     /// Records a change of cluster_state. If `time` is nil, it only sets the baseline.
@@ -150,20 +158,16 @@ extension ClusterSimulation {
         if let time, time >= ClusterSimulation.never { return }
         // A server that restarted with a new node ID counts as a different observer, which is not polled.
         guard !processes[p].isRenamed else { return }
-        var changedPeers: [PeerIndex] = []
-        let printedFlags = NodeFlags.visible.rawValue
-        for index in nodes[p].table.peers.indices {
-            let peer = nodes[p].table.peers[index]
-            guard peer.inUse, !peer.flags.has(.handshake) else {
-                watch.forget(index, of: p)
-                continue
-            }
+        let (printedFlags, handshake) = (NodeFlags.visible.rawValue, NodeFlags.handshake)
+        let node: UnsafeMutablePointer<ClusterNode> = nodes + p
+        let changedPeers: [PeerIndex] = watch.learn(entries: nodes[p].table.peers.count, of: p) { index in
+            let peer = node.pointee.table.peers[index]
+            guard peer.inUse, !peer.flags.has(handshake) else { return nil }
             // CLUSTER NODES lists a replica with the config epoch of its master.
-            let epochOwner = peer.isReplica && peer.master != noPeer ? nodes[p].table.peers[Int(peer.master)] : peer
-            let digest = Watch.Digest(
+            let epochOwner: Int = peer.isReplica && peer.master != noPeer ? Int(peer.master) : index
+            return Watch.Digest(
                 id: peer.id, flags: peer.flags.rawValue & printedFlags, master: peer.master, address: peer.address,
-                configEpoch: epochOwner.configEpoch, slots: peer.slots)
-            if watch.learn(digest, at: index, of: p) { changedPeers.append(PeerIndex(index)) }
+                configEpoch: node.pointee.table.peers[epochOwner].configEpoch, slots: peer.slots)
         }
         let sinceFault = time.map { $0 - faultTime }
         watch.learnState(nodes[p].stateIsOk, of: p, at: sinceFault)

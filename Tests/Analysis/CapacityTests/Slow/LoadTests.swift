@@ -82,7 +82,7 @@ struct LoadTests {
     func largest() throws {
         let setup = PlainLoad.setup(reads: 10_000)
         let study = PlainLoad.study(setup, latency: 0.0005)
-        let factor = try #require(study.largestFactor())
+        let factor = try #require(study.largestLoad()).factor
         #expect(factor.value > 7 && factor.value < 10)
         #expect(factor.interval.low <= factor.value && factor.value <= factor.interval.high)
         let below = try Self.quantile(
@@ -95,7 +95,7 @@ struct LoadTests {
     @Test("The largest load is zero if no load meets the expectation")
     func impossible() throws {
         let setup = PlainLoad.setup(reads: 0, writes: 20, appendFsync: .always)
-        #expect(try #require(PlainLoad.study(setup, latency: 0.0001).largestFactor()).value == 0)
+        #expect(try #require(PlainLoad.study(setup, latency: 0.0001).largestLoad()).factor.value == 0)
     }
 
     @Test("A container that has used its CPU quota is throttled until the next 100 ms period")
@@ -148,7 +148,7 @@ struct LoadTests {
         setup.children = LoadSetup.Children(perSecond: forksPerSecond, seconds: 0.01, forkPause: 0.001)
         setup.storage.measuredSync = 2e6
         setup.thread.connections = 10
-        let factor = try #require(PlainLoad.study(setup, latency: 0.05, runCount: 1).largestFactor()).value
+        let factor = try #require(PlainLoad.study(setup, latency: 0.05, runCount: 1).largestLoad()).factor.value
         // Ten writes for each fsync are 5,000 a second at most.
         #expect((35..<50).contains(factor))
     }

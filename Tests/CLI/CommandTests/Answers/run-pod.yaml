@@ -1117,20 +1117,20 @@ requests:
   lastingPerSecond: 0
   before:
     threadLoad: 0.0121
-    latency: 0.072
+    latency: 0.071
   degraded:
     threadLoad: 0.0121
-    latency: 0.072
+    latency: 0.071
   resync:
     threadLoad: 0.0121
-    latency: 0.072
+    latency: 0.071
   periods:
     -
       from: 0
       to: 150
       phase: "downtime"
       threadLoad: 0.0121
-      latency: 0.072
+      latency: 0.071
       failed: 0
       timedOut: 4
     -
@@ -1138,7 +1138,7 @@ requests:
       to: 1050
       phase: "downtime"
       threadLoad: 0.0121
-      latency: 0.072
+      latency: 0.071
       failed: 0
       timedOut: 72
     -
@@ -1178,7 +1178,7 @@ requests:
       to: 8850
       phase: "degraded"
       threadLoad: 0.0121
-      latency: 0.072
+      latency: 0.071
       failed: 108
       timedOut: 0
     -
@@ -1186,7 +1186,7 @@ requests:
       to: 19500
       phase: "degraded"
       threadLoad: 0.0121
-      latency: 0.072
+      latency: 0.071
       failed: 0
       timedOut: 0
     -
@@ -1194,7 +1194,7 @@ requests:
       to: 25050
       phase: "resync"
       threadLoad: 0.0121
-      latency: 0.072
+      latency: 0.071
       failed: 0
       timedOut: 0
     -
@@ -1202,7 +1202,7 @@ requests:
       to: 600000
       phase: "recovered"
       threadLoad: 0.0121
-      latency: 0.072
+      latency: 0.071
       failed: 0
       timedOut: 0
 command: "rehearse run models/two-nodes-six-pods --scenario delete-pod --runs 40 --seed 1"

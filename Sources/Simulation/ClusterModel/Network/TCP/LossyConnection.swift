@@ -30,8 +30,8 @@ struct LossyConnection {
     }
 
     private subscript(_ end: End) -> Socket {
-        _read { if end == .opener { yield opener } else { yield acceptor } }
-        _modify { if end == .opener { yield &opener } else { yield &acceptor } }
+        @inline(__always) _read { if end == .opener { yield opener } else { yield acceptor } }
+        @inline(__always) _modify { if end == .opener { yield &opener } else { yield &acceptor } }
     }
 
     static func segments(forBytes bytes: Int) -> Int { max(1, (bytes + segmentBytes - 1) / segmentBytes) }

@@ -50,6 +50,7 @@ struct TCPSender {
 
     var isIdle: Bool { acknowledged == written }
 
+    @inline(__always)
     private var inFlight: UInt64 { Self.lowBits(sent - acknowledged) & ~arrived & ~lost }
 
     private static func lowBits(_ count: Int) -> UInt64 { ~(UInt64.max << count) }
@@ -141,6 +142,7 @@ struct TCPSender {
     /// CUBIC keeps 70 % of the window.
     private mutating func reduceThreshold() { threshold = max(2, min(window, Double(Self.maxWindow)) * 0.7) }
 
+    @inline(__always)
     private var timeout: Int64 { min(estimate.timeout << min(timeouts, 16), Retransmission.maxInterval) }
 
     /// tcp_schedule_loss_probe: the probe for a single segment also waits for a delayed acknowledgement.
