@@ -98,13 +98,12 @@ package struct SlotSets: Sendable {
     /// The set with `part` put in or taken out. A linear search is enough, because parts seldom change their owner,
     /// mainly in failovers and resharding.
     package mutating func changing(_ set: SlotSetID, part: Int, to present: Bool) -> SlotSetID {
-        if let candidate = members.indices.first(where: { matches($0, set, withPart: part, present: present) }) {
-            return SlotSetID(candidate)
-        }
-        var changed = members[Int(set)]
+        var changed: [Bool] = members[Int(set)]
         changed[part] = present
+        let span: Range<Int> = Self.span(of: changed)
+        for known in 0..<spans.count where spans[known] == span && members[known] == changed { return SlotSetID(known) }
         members.append(changed)
-        spans.append(Self.span(of: changed))
+        spans.append(span)
         textLengths.append(layout.textLength(ofParts: changed))
         return SlotSetID(members.count - 1)
     }
@@ -112,17 +111,6 @@ package struct SlotSets: Sendable {
     private static func span(of members: [Bool]) -> Range<Int> {
         guard let first = members.firstIndex(of: true), let last = members.lastIndex(of: true) else { return 0..<0 }
         return first..<last + 1
-    }
-
-    /// Whether the set at index `candidate` equals `set` with `part` put in (if `present`) or taken out.
-    private func matches(_ candidate: Int, _ set: SlotSetID, withPart part: Int, present: Bool) -> Bool {
-        let (one, another): (Range<Int>, Range<Int>) = (spans[candidate], spans[Int(set)])
-        guard (one.contains(part) && members[candidate][part]) == present else { return false }
-        for other in one where other != part && members[candidate][other] != members[Int(set)][other] { return false }
-        for other in another where other != part && members[candidate][other] != members[Int(set)][other] {
-            return false
-        }
-        return true
     }
 
     package mutating func single(_ part: Int) -> SlotSetID { changing(SlotSets.empty, part: part, to: true) }

@@ -156,6 +156,8 @@ package struct LoadStudy {
         // Only short runs search the whole scale. Each further search begins at the results before it.
         var guess: Double? = expectedUtilization.map { $0 * saturatingFactor }
         if guess == nil, hasLongRuns { guess = search(coarse, runNumber: 0, near: nil) }
+        let shortLatencies: [Double: Double] = latencies
+        latencies = [:]
         var factors: [Double] = []
         for runNumber in 0..<runCount {
             if shouldStop() { return nil }
@@ -165,6 +167,9 @@ package struct LoadStudy {
             let isPrecise: Bool = runNumber >= 2 && mean.interval.low > (1 - Self.precision) * mean.value
             if mean.interval.low > distant || isPrecise && runCount <= RequestForecast.usualRuns { break }
         }
+        // A short run may miss the slow moments of a long one, so it only continues the curve at either end.
+        let (lowest, slowest): (Double, Double) = (latencies.keys.min() ?? 0, latencies.values.max() ?? 0)
+        latencies.merge(shortLatencies.filter { $0.key < lowest || $0.value > slowest }) { long, _ in long }
         return Summary(factors).map {
             LargestLoad(
                 factor: clampingInterval($0.meanEstimate(), 0, .infinity), factorOfFirstRun: factors[0],
@@ -246,7 +251,7 @@ package struct LoadStudy {
     private func seconds(_ factor: Double) -> Double {
         let requestsPerSecond = factor * (setup.servers[0].reads + setup.servers[0].writes)
         let roundTripsPerSecond = max(requestsPerSecond / setup.thread.pipelining, 1)
-        // Under `always`, all servers are simulated, and even a short run has many fsyncs.
+        // Under `always`, all servers may be simulated, and even a short run has many fsyncs.
         let syncsEveryWrite: Bool = setup.storage.appendOnly && setup.storage.appendFsync == .always
         let wanted: Double = syncsEveryWrite ? 400_000 / Double(setup.servers.count) : 400_000
         return min(max(wanted / roundTripsPerSecond, 20), 120, maxRoundTrips / roundTripsPerSecond)

@@ -154,9 +154,11 @@ package struct OverviewHeadline {
     ///
     /// - Parameter events: without the accepted risks.
     private func survivedEvents(_ events: [OverviewEvent]) -> String {
-        let acceptedCount: Int = study.events.count - events.count
         let count: Int = Set(events.map(\.kind)).count
-        if acceptedCount > 0 { return "all events but the accepted \(acceptedCount == 1 ? "one" : "ones")" }
+        if events.count < study.events.count {
+            let acceptedCount: Int = Set(study.events.map(\.kind)).count - count
+            return "all events but the accepted \(acceptedCount > 1 ? "ones" : "one")"
+        }
         switch count {
         case 1: return "this event"
         case 2: return "both events"

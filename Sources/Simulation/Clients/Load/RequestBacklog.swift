@@ -5,8 +5,8 @@ import SystemModel
 /// The requests of one `SimulatedServer`, from their arrival to their reply. Times are ns since the start of the run.
 ///
 /// Requests arrive in pipelined groups (Poisson). Their draws do not depend on the load: two loads see the same
-/// requests, only closer together. They are drawn and counted in blocks, so that a turn of the event loop has no branch
-/// that depends on its number of requests.
+/// requests, only closer together. They are drawn and counted in blocks, so that the processor can predict the
+/// branches of a turn with few requests.
 struct RequestBacklog {
     /// The requests of one turn.
     struct Batch {
@@ -41,10 +41,10 @@ struct RequestBacklog {
     private let slowCommands: [(calls: Double, seconds: Double)]
     /// `unitGaps` at this load; empty on an idle server.
     private let gaps: [Int64]
-    /// A group has one of two numbers of writes, so that their mean is exact. These are the first, and the difference.
+    /// A group has one of two numbers of writes, so that their mean is exact: the smaller, and what the larger adds.
     private let fewerWrites: Batch
     private let furtherWrites: Batch
-    /// The chance of the second number, in units of 2^-32.
+    /// The chance of the larger number, in units of 2^-32.
     private let chanceOfFurther: Int64
     private var arrivalStream: RandomStream
     private var commandStream: RandomStream
@@ -118,6 +118,8 @@ struct RequestBacklog {
     }
 
     private mutating func countAnswered() {
+        // A batch of many blocks must not be moved once for each.
+        guard next > 0 else { return }
         var reply: Int64 = 0
         latency.add(count: next) { [requests] index in
             reply = max(reply, requests[index].reply)

@@ -6,7 +6,7 @@ struct LossyConnection {
     /// The payload of a full segment: Ethernet's 1500 bytes without the headers of IP and TCP.
     static let segmentBytes = 1448
 
-    enum End {
+    enum End: Int {
         case opener, acceptor
 
         var other: End { self == .opener ? .acceptor : .opener }
@@ -20,29 +20,33 @@ struct LossyConnection {
         var receiver = TCPReceiver()
     }
 
-    private var opener: Socket
-    private var acceptor: Socket
+    /// By `End`.
+    private var sockets: InlineArray<2, Socket>
 
     /// - Parameter handshake: nil for a connection that was opened without losses.
     init(roundTrip: Int64, openerUsesNagle: Bool = false, after handshake: Handshake? = nil) {
-        opener = Socket(sender: TCPSender(roundTrip: roundTrip, usesNagle: openerUsesNagle, after: handshake))
-        acceptor = Socket(sender: TCPSender(roundTrip: roundTrip, usesNagle: false))
+        sockets = [
+            Socket(sender: TCPSender(roundTrip: roundTrip, usesNagle: openerUsesNagle, after: handshake)),
+            Socket(sender: TCPSender(roundTrip: roundTrip, usesNagle: false)),
+        ]
     }
 
     private subscript(_ end: End) -> Socket {
-        @inline(__always) _read { if end == .opener { yield opener } else { yield acceptor } }
-        @inline(__always) _modify { if end == .opener { yield &opener } else { yield &acceptor } }
+        @inline(__always) _read { yield sockets[end.rawValue] }
+        @inline(__always) _modify { yield &sockets[end.rawValue] }
     }
 
     static func segments(forBytes bytes: Int) -> Int { max(1, (bytes + segmentBytes - 1) / segmentBytes) }
 
     /// When the next timer of either end expires; `.max` if none is set.
     var nextTimer: Int64 {
-        min(opener.sender.timer, opener.receiver.timer, acceptor.sender.timer, acceptor.receiver.timer)
+        min(
+            self[.opener].sender.timer, self[.opener].receiver.timer, self[.acceptor].sender.timer,
+            self[.acceptor].receiver.timer)
     }
 
     /// Everything that was written is acknowledged.
-    var isIdle: Bool { opener.sender.isIdle && acceptor.sender.isIdle }
+    var isIdle: Bool { self[.opener].sender.isIdle && self[.acceptor].sender.isIdle }
 
     /// Whether an end has segments that it has never sent. Further writes would be appended to them.
     func hasUnsentData(_ end: End) -> Bool { self[end].sender.sent < self[end].sender.written }
@@ -99,9 +103,9 @@ struct LossyConnection {
     /// Sends until neither window has room. Each acknowledgement may make room for more.
     private mutating func flush(at time: Int64, over path: Path) {
         while true {
-            if let burst = opener.sender.nextBurst(at: time) {
+            if let burst = self[.opener].sender.nextBurst(at: time) {
                 send(burst, from: .opener, at: time, over: path)
-            } else if let burst = acceptor.sender.nextBurst(at: time) {
+            } else if let burst = self[.acceptor].sender.nextBurst(at: time) {
                 send(burst, from: .acceptor, at: time, over: path)
             } else {
                 return
