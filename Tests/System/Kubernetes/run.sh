@@ -36,7 +36,7 @@ all=$(basename --suffix .sh "$tests"/cases/*.sh | xargs)
 longest='chart-upgrade drains design-drains reference-green green liveness life-redis change-settings life-valkey
     control-plane cache apply-reference apply-tls apply-valkey'
 # The cases that measure a duration need the machine for themselves, and go last.
-needs_machine() { [[ $1 == timed-* || $1 == clients* ]]; }
+needs_machine() { [[ $1 == timed-* || $1 == clients* || $1 == meet ]]; }
 in_order() {
     local name
     for name in $longest $all; do needs_machine "$name" || echo "$name"; done | awk '!seen[$0]++'

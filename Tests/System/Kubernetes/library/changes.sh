@@ -159,18 +159,20 @@ deploy_without_forks() {
 }
 
 # time_resharding KEYS PODS: adds a shard, and compares the time in which slots move with the forecast.
-# The forecast gets the measured latency and cost of a command, which depend on the machine. It gets no time for an fsync,
-# because the volumes are in memory.
+# The forecast gets the times that depend on the machine: of a hop, of a command, and of a save of nodes.conf.
 time_resharding() {
-    local latency command start measured forecast
+    local latency command save start measured forecast
     fill_all_slots "$1"
     start=${EPOCHREALTIME/./}
     redis 0 -r 20000 PING >/dev/null
     latency=$(((${EPOCHREALTIME/./} - start) / 40000))
+    start=${EPOCHREALTIME/./}
+    redis 0 -r 5000 CLUSTER SAVECONFIG >/dev/null
+    save=$(((${EPOCHREALTIME/./} - start) / 5000 - 2 * latency))
     command=$(redis 0 INFO commandstats | grep -oP '^cmdstat_set:.*usec_per_call=\K[0-9.]+')
     propose "s/replicas: .*/replicas: $2/" --set "environment.network.betweenHosts=${latency}us" \
         --set "demand.server.commandTime=${command}us" \
-        --set environment.nfs.rtt=10us --set environment.nfs.commit=10us
+        --set environment.nfs.rtt=1us --set "environment.nfs.commit=${save}us"
     begin_fault "$1 keys, $2 pods"
     start_apply "${apply_options[@]}"
     attend_until has_printed '] Move the slots'
@@ -178,7 +180,7 @@ time_resharding() {
     attend_until has_printed '] Check the roles'
     measured=$(($(milliseconds) - start)) forecast=$(answer '.clusters[0].plan.reshardingSeconds * 1000 | round')
     finish_apply 0
-    echo "$fault: slots moved for $measured ms, forecast $forecast ms ($latency us a hop, $command us a SET)" | tee -a summary
+    echo "$fault: slots moved for $measured ms, forecast $forecast ms ($latency us a hop, $command us a SET, $save us a save)" | tee -a summary
     finish_plan "$2" $(($2 / 2))
     check "the time is within a factor of 1.5" [ $((2 * measured <= 3 * forecast && 2 * forecast <= 3 * measured)) = 1 ]
 }
