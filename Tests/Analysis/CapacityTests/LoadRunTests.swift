@@ -1,8 +1,10 @@
+import Capacity
 import ClusterModel
 import DiscreteEvent
 import Glibc
 import Randomness
 import RedisCluster
+import Statistics
 import SystemModel
 import Testing
 
@@ -40,6 +42,19 @@ struct LoadRunTests {
             setup.rewriting = rewriting
             #expect(outcomes(setup.withoutUnrelatedServers).fresh.latency == outcomes(setup).fresh.latency)
         }
+    }
+
+    @Test("A run that is cut short is not more optimistic than a whole one")
+    func shortRuns() throws {
+        var setup: LoadSetup = PlainLoad.setup(reads: 10_000)
+        setup.speedVariation = EventLoopCosts.speedVariation
+        func largest(maxRoundTrips: Double) throws -> Double {
+            var study: LoadStudy = PlainLoad.study(setup, runCount: 9)
+            study.maxRoundTrips = maxRoundTrips
+            return try #require(study.largestLoad()).factor.value
+        }
+        let ratio: Double = try largest(maxRoundTrips: 150_000) / largest(maxRoundTrips: 2_000_000)
+        #expect((0.85...1.02).contains(ratio), "\(ratio)")
     }
 
     /// Erlang's formula for the M/D/1 queue gives the fraction of requests that wait for at most 1 and 3 service times.

@@ -254,7 +254,8 @@ package struct LoadStudy {
         // Under `always`, all servers may be simulated, and even a short run has many fsyncs.
         let syncsEveryWrite: Bool = setup.storage.appendOnly && setup.storage.appendFsync == .always
         let wanted: Double = syncsEveryWrite ? 400_000 / Double(setup.servers.count) : 400_000
-        return min(max(wanted / roundTripsPerSecond, 20), 120, maxRoundTrips / roundTripsPerSecond)
+        return min(
+            max(wanted / roundTripsPerSecond, LoadSetup.secondsOfWholeRun), 120, maxRoundTrips / roundTripsPerSecond)
     }
 
     private func clampingInterval(_ estimate: Estimate, _ low: Double, _ high: Double) -> Estimate {

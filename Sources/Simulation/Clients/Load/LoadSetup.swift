@@ -79,6 +79,8 @@ package struct LoadSetup: Sendable, Equatable {
 
     /// So many messages a second take about 0.1 % of a core. Clusters that differ by less share their runs.
     private static let packetStep: Double = 20
+    /// A run lasts at least this long, unless it is cut short to bound its cost.
+    package static let secondsOfWholeRun: Double = 20
     /// A command that takes at least this long counts as a `Pause`, s.
     package static let shortestPause = 0.1
 

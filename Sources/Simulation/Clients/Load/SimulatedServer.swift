@@ -45,7 +45,7 @@ struct SimulatedServer {
         // Child processes are assigned to the servers in turn.
         processor = CPUQuota(cores: setup.coreLimit, hasChild: index < setup.rewriting)
         tickStream = stream(.ticks, index)
-        speedStream = stream(.loop, index)
+        speedStream = Self.speeds(from: stream(.loop, index), until: horizon)
         nextTick = Int64(tickStream.uniform() * Double(tickPeriod))
     }
 
@@ -64,11 +64,26 @@ struct SimulatedServer {
     /// loads see the same speeds.
     private mutating func drawSlowness(at time: Int64) {
         while slownessEnds <= min(time, horizon) {
-            let radius = (-2 * log(1 - speedStream.uniform())).squareRoot()
-            let normal = radius * cos(2 * .pi * speedStream.uniform())
-            slowness = exp(sigma * normal - sigma * sigma / 2)
+            slowness = exp(sigma * Self.normal(&speedStream) - sigma * sigma / 2)
             slownessEnds += EventLoopCosts.speedWindow
         }
+    }
+
+    private static func normal(_ stream: inout RandomStream) -> Double {
+        let radius: Double = (-2 * log(1 - stream.uniform())).squareRoot()
+        return radius * cos(2 * .pi * stream.uniform())
+    }
+
+    /// The stream of a run's speeds. The slowest window decides the highest load, so a run that was cut short skips
+    /// just enough windows to end with the slowest one of a whole run. Otherwise it would be too optimistic.
+    private static func speeds(from whole: RandomStream, until horizon: Int64) -> RandomStream {
+        var stream: RandomStream = whole
+        let windows = Int(LoadSetup.secondsOfWholeRun * 1e9) / Int(EventLoopCosts.speedWindow)
+        let draws: [Double] = (0..<windows).map { _ in normal(&stream) }
+        let slowest: Int = draws.indices.max { draws[$0] < draws[$1] } ?? 0
+        stream = whole
+        for _ in 0..<max(0, slowest + 1 - max(1, Int(horizon / EventLoopCosts.speedWindow))) { _ = normal(&stream) }
+        return stream
     }
 
     /// serverCron, plus the bus packets since its last run, delays the turn. Returns when the turn can begin.
