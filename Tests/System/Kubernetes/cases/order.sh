@@ -18,6 +18,8 @@ answer '.cures[0].set | join(" ")' | tee -a summary
 check "the order has shards, CPU and workers" answer '["shards", "cpu.limit", "workers"] - [.cures[0].changes[].resource] == []'
 workers=$(answer '.cures[0].workers')
 shards=$(answer '.cures[0].shards')
+# An order buys no room for a drain, but says how many more workers give that.
+spare=$(answer '[.order.cautions[]? | capture("(?<count>[0-9]+) more workers? would give it a place").count][0] // 0')
 
 stops_with() {
     if rehearse apply fix --yes >stop.txt 2>&1; then fail "apply does not stop"; fi
@@ -40,6 +42,7 @@ expect_all_keys
 save_dump
 check "the workload fits now" "${size[@]}"
 
+for number in $(seq $((workers + 1)) $((workers + spare))); do add_workers "node$number"; done
 for number in $(seq "$workers"); do
     kubectl drain "node$number" --timeout 180s
     wait_until "all pods run without node$number" is_healthy $((2 * shards))
