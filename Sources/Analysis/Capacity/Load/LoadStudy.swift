@@ -200,9 +200,11 @@ package struct LoadStudy {
         outcome.latency.fraction(above: expectations.timeout * 1e9)
     }
 
-    /// A run of which only the latency is needed.
+    /// A run that tests a load against the targets. A short one would be too optimistic without the slowest moment.
     private func outcome(factor: Double, runNumber: Int) -> LoadOutcome {
-        outcome(of: setup.withoutUnrelatedServers, factor: factor, runNumber: runNumber)
+        var tested: LoadSetup = setup.withoutUnrelatedServers
+        tested.includesSlowestMoment = true
+        return outcome(of: tested, factor: factor, runNumber: runNumber)
     }
 
     /// One run, with the children and the pauses weighted by the part of the time that they take.

@@ -5,7 +5,7 @@ package import SystemModel
 /// The forecast of the requests at the busiest master. It is the only source of the latency limit.
 package struct RequestForecast: Sendable {
     package enum Effort: Sendable {
-        /// One short run for each load. If that is too coarse to decide, the usual runs follow.
+        /// One short run for each load but today's. If that is too coarse to decide, the usual runs follow.
         case quick
         /// This many long runs, or fewer if the limit is far beyond the workload of the next `months`.
         case runs(Int, months: Double)
@@ -66,7 +66,9 @@ package struct RequestForecast: Sendable {
         }
         guard let today = study(at: demand), let saturatingFactor = today.setup.saturatingFactor,
             let thread = model.limits(demand, .server).first(where: { $0.name == .thread }),
-            let answers = today.answers(),
+            // This latency is shown, so its runs are never the short ones.
+            let answers = LoadStudy(model, at: demand, seed: seed, runCount: runs ?? 1, shouldStop: shouldStop)?
+                .answers(),
             let found = today.largestLoad(distant: distant)
         else { return nil }
         let factor: Double = today.reconciling(found.factor.value, with: answers)

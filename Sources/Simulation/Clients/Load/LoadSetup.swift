@@ -48,6 +48,8 @@ package struct LoadSetup: Sendable, Equatable {
     package var storage: StorageSettings
     /// The coefficient of variation of the threads' speed.
     package var speedVariation = 0.0
+    /// A run that is cut short includes the slowest moment of a whole one, which decides the highest load.
+    package var includesSlowestMoment: Bool = false
     package var children = Children()
     package var process: Environment.Process
     package var hz: Double

@@ -45,7 +45,8 @@ struct SimulatedServer {
         // Child processes are assigned to the servers in turn.
         processor = CPUQuota(cores: setup.coreLimit, hasChild: index < setup.rewriting)
         tickStream = stream(.ticks, index)
-        speedStream = Self.speeds(from: stream(.loop, index), until: horizon)
+        speedStream = stream(.loop, index)
+        if setup.includesSlowestMoment { speedStream = Self.reachingSlowestWindow(speedStream, by: horizon) }
         nextTick = Int64(tickStream.uniform() * Double(tickPeriod))
     }
 
@@ -74,9 +75,8 @@ struct SimulatedServer {
         return radius * cos(2 * .pi * stream.uniform())
     }
 
-    /// The stream of a run's speeds. The slowest window decides the highest load, so a run that was cut short skips
-    /// just enough windows to end with the slowest one of a whole run. Otherwise it would be too optimistic.
-    private static func speeds(from whole: RandomStream, until horizon: Int64) -> RandomStream {
+    /// Skips just enough windows for a run to include the slowest one of a whole run.
+    private static func reachingSlowestWindow(_ whole: RandomStream, by horizon: Int64) -> RandomStream {
         var stream: RandomStream = whole
         let windows = Int(LoadSetup.secondsOfWholeRun * 1e9) / Int(EventLoopCosts.speedWindow)
         let draws: [Double] = (0..<windows).map { _ in normal(&stream) }
