@@ -116,7 +116,9 @@ extension OptionCheck {
         func latency(below needed: Double) -> [LimitUse] {
             factor < needed ? [latencyLimit?.limit].compactMap(\.self) : []
         }
-        if factor < 1 || !exceeded.isEmpty { return .limits(latency(below: 1) + exceeded) }
+        // Other runs may meet a target that these miss within their noise. Only the lack of margin is certain then.
+        let missesTarget: Bool = factor < (isSimulated ? 1 - LatencyCheck.noise : 1)
+        if missesTarget || !exceeded.isEmpty { return .limits(latency(below: 1) + exceeded) }
         let losses: [FaultKind] = isReadBack ? fatalLosses(in: model) : []
         if !losses.isEmpty { return .survival(losses) }
         if part.kind == .workers, !whole.protectedEvents.isEmpty { return .survival(whole.protectedEvents) }
