@@ -57,6 +57,19 @@ struct LoadRunTests {
         #expect((0.85...1.02).contains(ratio), "\(ratio)")
     }
 
+    @Test("The range of a latency ends at the latency of a slower thread, also if the runs are cut short")
+    func rangeOfShortRuns() throws {
+        var setup: LoadSetup = PlainLoad.setup(reads: 55_000)
+        setup.speedVariation = EventLoopCosts.speedVariation
+        var (several, first): (LoadStudy, LoadStudy) = (
+            PlainLoad.study(setup, runCount: 8), PlainLoad.study(setup, runCount: 1)
+        )
+        (several.maxRoundTrips, first.maxRoundTrips) = (150_000, 150_000)
+        let widened: LoadStudy.Answers = several.widening(try #require(several.answers()), forThroughputWithin: 1.6)
+        let slower: LoadStudy.Answers = try #require(first.answers(factor: 1.6))
+        #expect(widened.quantiles[1].estimate.interval.high == slower.quantiles[1].estimate.value)
+    }
+
     /// Erlang's formula for the M/D/1 queue gives the fraction of requests that wait for at most 1 and 3 service times.
     @Test("With one connection, the waits are those of queueing theory", arguments: [0.3, 0.7])
     func queueingTheory(load: Double) {

@@ -111,8 +111,8 @@ package struct LoadStudy {
     /// each quantile's interval to its values for a thread that is `uncertainty` times as fast, and as slow.
     package func widening(_ central: Answers, forThroughputWithin uncertainty: Double) -> Answers {
         guard let saturatingFactor = setup.saturatingFactor, 2 * uncertainty > saturatingFactor else { return central }
-        let faster = outcome(factor: 1 / uncertainty, runNumber: 0).latency
-        let slower = outcome(factor: uncertainty, runNumber: 0).latency
+        let faster = outcome(of: setup.withoutUnrelatedServers, factor: 1 / uncertainty, runNumber: 0).latency
+        let slower = outcome(of: setup.withoutUnrelatedServers, factor: uncertainty, runNumber: 0).latency
         var widened = central
         widened.quantiles = zip(central.quantiles, Self.quantiles).map { quantile, level in
             let interval = Interval(

@@ -34,6 +34,16 @@ struct OverviewTests {
         #expect(result.output.contains("With as few as") == (masters == 13), "\(result.output)")
     }
 
+    @Test("Above 120 servers, a restart of all pods is still DOWN, and the question about it has the repair")
+    func repairOfHugeCluster() throws {
+        let cluster: [String] = ["Tests/Fixtures/FixedModels/sixty-pods", "--set", "shards=61", "--quiet"]
+        let overview: String = try Tool.run(cluster + ["--no-advice", "-o", "wide"]).output
+        #expect(overview.contains(/DOWN +restart-all +until you act/), "\(overview)")
+        #expect(!overview.contains("CLUSTER MEET"), "\(overview)")
+        let event: String = try Tool.run(["what-if"] + cluster + ["restart-all", "-o", "wide"]).output
+        #expect(event.contains("until you act") && event.contains("CLUSTER MEET"), "\(event)")
+    }
+
     @Test(
         "The exit status of a gate follows its conditions",
         arguments: [
