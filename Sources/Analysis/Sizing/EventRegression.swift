@@ -50,13 +50,12 @@ package struct EventRegression {
             }
             _ = try today.results(of: kind, runs: runs, coversClasses: false)
             let before: [FaultResult] = today.knownResults(of: kind)
-            guard let old = before.map(\.downtime.p50.value).max(), before.allSatisfy({ $0.runs.harm == nil }) else {
-                continue
-            }
+            guard let old = before.map(\.downtime.p50.value).max(), old.isFinite else { continue }
             let after: [FaultResult] = try changed.results(of: kind, runs: runs, coversClasses: false)
-            if after.contains(where: { $0.runs.harm != nil }) {
+            let new: Double = after.map(\.downtime.p50.value).max() ?? 0
+            if before.allSatisfy({ $0.runs.harm == nil }), after.contains(where: { $0.runs.harm != nil }) {
                 regressions.append(EventRegression(kind: kind, effect: .stopsRecovering))
-            } else if let new = after.map(\.downtime.p50.value).max(), new > max(1.25 * old, old + 1e9) {
+            } else if new.isFinite, new > max(1.25 * old, old + 1e9) {
                 regressions.append(EventRegression(kind: kind, effect: .slower(before: old, after: new)))
             }
         }

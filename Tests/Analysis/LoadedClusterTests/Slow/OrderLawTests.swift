@@ -201,4 +201,16 @@ struct OrderLawTests {
         let cautions: [String] = try #require(cluster.answer().order?.cautions)
         #expect(cautions.count == 1 && cautions[0].contains("more downtime"), "\(cautions)")
     }
+
+    @Test("An event that gets slower is named even if its full resyncs fail today")
+    func slowerEventWithHarm() throws {
+        let cluster = DrawnCluster(
+            workerMemory: "64Gi", memory: "6Gi", simulatesEvents: true,
+            settings: [
+                "demand.keys=14M", "demand.reads=100k", "demand.writes=40k", "demand.growth=5%/month", "appendonly=yes",
+                "maxmemory=3gb", "client-output-buffer-limit=replica 8mb 0 0",
+            ], months: 12)
+        let cautions: [String] = try #require(cluster.answer().order?.cautions)
+        #expect(cautions.contains { $0.contains(/more downtime from .*a rolling restart/) }, "\(cautions)")
+    }
 }
