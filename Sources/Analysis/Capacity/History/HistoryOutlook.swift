@@ -15,12 +15,12 @@ package struct HistoryOutlook: Sendable {
     package struct Doubt: Sendable {
         package let limit: LimitUse
         package let months: Double
-        /// The amount's key in demand.yaml.
-        package let key: String
+        /// The series that is the main cause, and its reading.
         package let metric: LoadHistory.Metric
         package let reading: GrowthReading
-        /// The reading's growth of that amount, at the normal load.
-        package let monthlyIncrease: Double
+        /// The growths that reach the limit together, the main cause's first. Each has its amount's key in demand.yaml.
+        /// A linear one is at the normal load.
+        package let growths: [(key: String, growth: Demand.Growth)]
     }
 
     /// An amount of the workload, and the series behind it.
@@ -234,10 +234,14 @@ package struct HistoryOutlook: Sendable {
         guard let cause = doubtful.max(by: { weight($0) < weight($1) }), let reading = read(cause, days) else {
             return nil
         }
-        let growth: Double = cause.factor(reading.amount.after(months: 1), over: reading.amount.value) - 1
-        return Doubt(
-            limit: limit.limit, months: shifted - 1, key: cause.key, metric: cause.metric, reading: reading,
-            monthlyIncrease: growth * demand.atNormalLoad[keyPath: cause.path].value)
+        let others: [Source] = doubtful.filter { $0.key != cause.key && weight($0).0 == 1 }
+        let growths: [(key: String, growth: Demand.Growth)] = ([cause] + others).compactMap { source in
+            guard let own = read(source, days), source.key == cause.key || !own.isOfPeak else { return nil }
+            if case .compound = own.amount.growth { return (source.key, own.amount.growth) }
+            let rate: Double = source.factor(own.amount.after(months: 1), over: own.amount.value) - 1
+            return (source.key, .linear(perMonth: rate * demand.atNormalLoad[keyPath: source.path].value))
+        }
+        return Doubt(limit: limit.limit, months: shifted - 1, metric: cause.metric, reading: reading, growths: growths)
     }
 
     private func dates(of limit: LimitForecast, isExceeded: (Demand) -> Bool) -> Dates? {

@@ -28,7 +28,7 @@ extension HistoryText {
             }
             return "An order is needed if that peak recurs. To size it, add \(options.joined(separator: " "))."
         }
-        return "An order may be needed, for a limit \(time(doubt)). To size it, add \(growthSetting(doubt))."
+        return "An order may be needed, for a limit \(time(doubt)). To size it, add \(growthSettings(doubt))."
     }
 
     /// A clause on the first limit that is not expected within these months, but may be reached in them. A rough date
@@ -83,17 +83,19 @@ extension HistoryText {
 
     private func decision(_ doubt: HistoryOutlook.Doubt) -> String {
         if case .peak(let dates) = doubt.reading.basis { return "if it won't, add \(ignoring([dates]))" }
-        return "state your growth, as in \(growthSetting(doubt))"
+        return "state your growth, as in \(growthSettings(doubt))"
     }
 
-    private func growthSetting(_ doubt: HistoryOutlook.Doubt) -> String {
-        let rate: String =
-            if case .compound(let perMonth) = doubt.reading.amount.growth {
-                "\(Digits.shortest(100 * perMonth, 1))%"
-            } else {
-                Digits.fixed(doubt.monthlyIncrease.rounded(.up), 0)
-            }
-        return "--set demand.\(doubt.key).growth=\(rate)/month"
+    private func growthSettings(_ doubt: HistoryOutlook.Doubt) -> String {
+        doubt.growths.map { key, growth in
+            let rate: String =
+                switch growth {
+                case .compound(let perMonth): "\(Digits.shortest(100 * perMonth, 1))%"
+                case .linear(let perMonth): Digits.fixed(perMonth.rounded(.up), 0)
+                case .none: "0"
+                }
+            return "--set demand.\(key).growth=\(rate)/month"
+        }.joined(separator: " ")
     }
 
     /// The option that leaves out these days too.

@@ -18,6 +18,21 @@ struct OrderCommandTests {
         #expect(run.output.replacing(/\s+/, with: " ").contains(/Alternative: [^)]*more downtime from/), "\(run)")
     }
 
+    @Test("The growths that an undecided answer names are enough for an order")
+    func namedGrowths() throws {
+        let question: [String] = [
+            "capacity", "models/growing-shop", "--in", "12months", "--runs", "2", "--set", "memory=5Gi", "--set",
+            "maxmemory=3200Mi",
+        ]
+        let today: [String: String] = ["SOURCE_DATE_EPOCH": "1798675200"]
+        let first: String = try Tool.run(question, environment: today).output
+        let growths: Set<Substring> = Set(first.matches(of: /demand\.\w+\.growth=\d+\/month/).map(\.output))
+        #expect(first.contains("UNKNOWN") && growths.count == 2, "\(first)")
+        let second: String = try Tool.run(question + growths.flatMap { ["--set", String($0)] }, environment: today)
+            .output
+        #expect(second.contains("DOES NOT FIT") && second.contains("then lasts"), "\(second)")
+    }
+
     @Test("The overview names a missed latency target, which fails no gate on events")
     func latency() throws {
         let run = try Tool.run(
