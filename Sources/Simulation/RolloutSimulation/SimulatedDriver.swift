@@ -280,8 +280,9 @@ package final class SimulatedDriver: RolloutDriver {
         control.assignSlots(movedCount, from: source, to: target)
         openSlot = movedCount < slots.count && method == .keyByKey ? (slots[movedCount], servers) : nil
         guard method != .keyByKey else { return }
-        // An atomic migration runs in the background, so `apply` sees its end only at the next poll.
-        control.advance(seconds: (seconds / Self.pollSeconds).rounded(.up) * Self.pollSeconds - seconds)
+        // An atomic migration runs in the background, so `apply` sees its end only at the next poll. Real polls vary in
+        // length, so after the first one that takes half a poll on average.
+        control.advance(seconds: max(Self.pollSeconds - seconds, Self.pollSeconds / 2))
     }
 
     /// Passes the two settings that affect the simulation on to the simulated server.

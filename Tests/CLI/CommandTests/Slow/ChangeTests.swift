@@ -185,6 +185,17 @@ struct ChangeTests {
         #expect(result.output.contains("at most 5 shards") == (option == "--shards 6"))
     }
 
+    @Test("An atomic migration takes steadily longer with more keys, without a jump at the end of a poll")
+    func atomicMigration() throws {
+        let seconds: [Double] = try [6, 7, 8, 9].map { (millions: Int) throws -> Double in
+            let cluster = try Cluster(image: "redis:8.4", edit: ["replicas: 6": "replicas: 8"])
+            let result = try cluster.diff("--patch safe --set demand.keys=\(millions)M -o json")
+            let plan = (try result.object()["clusters"] as? [[String: Any]])?.first?["plan"] as? [String: Any]
+            return try #require(plan?["reshardingSeconds"] as? Double, "\(result)")
+        }
+        #expect(zip(seconds, seconds.dropFirst()).allSatisfy { $1 > $0 && $1 < 1.2 * $0 }, "\(seconds)")
+    }
+
     @Test("A paused rollout is judged by its pods, and the plan finishes it")
     func pausedRollout() throws {
         let cluster = try Cluster(edit: [:])
