@@ -79,6 +79,10 @@ final class BigKeySearch {
         var keysBySlot: [Int: [Key]] = [:]
         for database in databases where !slots.isEmpty {
             let counts = try ask(slots.map { ["CLUSTER", "COUNTKEYSINSLOT", "\($0)"] }, on: server, database: database)
+            let total: Int64 = counts.reduce(0) { $0 + ($1.number ?? 0) }
+            if total > Self.keysPerQuery {
+                terminal.show("Measuring \(Phrase.count(Int(total), "key")) of \(server), to find big ones.")
+            }
             // The keys of several small slots are listed in one call.
             var groups: [[Int]] = []
             var roomInGroup: Int64 = 0
