@@ -183,10 +183,12 @@ extension Setting {
 }
 
 extension DiffResult.Figure {
-    /// "drain goes from 4.4 s to 20 s"
+    /// "a drain goes from 4.4 s to 20 s", or "a drain stops writes until you act"
     var changeClause: String {
         let range: String = "from \(before.brief ?? before.text) to \(after.brief ?? after.text)"
         return switch kind {
+        case .event where after.effect != nil && [before, after].contains { $0.value == nil || $0.harm != nil }:
+            "\(EventName.noun(id)) \(after.effect ?? "")"
         case .event: "\(EventName.noun(id)) goes \(range)"
         case .load where id == LoadFigures.evictionID:
             after.effect ?? "\(words) \(after.text) instead of \(before.text)"

@@ -136,7 +136,9 @@ struct ReportWriter {
 
     /// Prints the error and returns the exit status to throw.
     private static func unwritable(_ path: String, _ code: Int32 = errno) -> ExitCode {
-        Console.error("\(path): the report can't be written: \(String(cString: strerror(code)).lowercased())")
+        let reason: String = String(cString: strerror(code)).lowercased()
+        let remedy: String = code == ENOENT ? "create its folder first" : "choose another path"
+        Console.error("\(path): the report can't be written: \(reason); \(remedy)")
         return ExitCode(ResultStream.writeFailure)
     }
 }

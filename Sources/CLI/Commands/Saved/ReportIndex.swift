@@ -23,7 +23,7 @@ struct ReportIndex {
         return """
             # Reports
 
-            \(subject)
+            Each report answers one question.
             It also lists the command that reproduces it, the assumptions, the limitations and the validation.
 
             The HTML pages have charts. Each is a single file: download it, and open it in any browser.
@@ -33,13 +33,6 @@ struct ReportIndex {
             \(rows.joined(separator: "\n"))
 
             """
-    }
-
-    /// The model's name, if all reports are about the same model.
-    private var subject: String {
-        let models = Set(results.compactMap(\.model))
-        guard models.count == 1, let model = models.first else { return "Each report answers one question." }
-        return "Each report answers one question about \(MarkdownText.escaped(model))."
     }
 
     /// Shortens `reports/failover.json` to `failover`, for use in a link.

@@ -15,8 +15,6 @@ struct ResultFile {
 
     /// The name that messages use.
     let name: String
-    /// The name of the model, if the result is about one.
-    let model: String?
     /// Nil if this version does not know the format.
     let result: (any Reportable)?
     let report: Report
@@ -48,7 +46,6 @@ struct ResultFile {
                 line: 1, column: 1, what: "not a result file", why: "its \"format\" does not begin with rehearse.",
                 instead: "pass the output of a command run with -o json")
         }
-        model = common.model
         do throws(FieldError) {
             result = try ResultFile.decode(root, format: format)
         } catch {

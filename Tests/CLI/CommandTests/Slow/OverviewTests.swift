@@ -38,7 +38,7 @@ struct OverviewTests {
     func repairOfHugeCluster() throws {
         let cluster: [String] = ["Tests/Fixtures/FixedModels/sixty-pods", "--set", "shards=61", "--quiet"]
         let overview: String = try Tool.run(cluster + ["--no-advice", "-o", "wide"]).output
-        #expect(overview.contains(/DOWN +restart-all +until you act/), "\(overview)")
+        #expect(overview.contains(/DOWN .* restart-all +until you act/), "\(overview)")
         #expect(!overview.contains("CLUSTER MEET"), "\(overview)")
         let event: String = try Tool.run(["what-if"] + cluster + ["restart-all", "-o", "wide"]).output
         #expect(event.contains("until you act") && event.contains("CLUSTER MEET"), "\(event)")

@@ -104,7 +104,7 @@ struct ReportCommandTests {
             (["report", result, "--index", "-o", "x.html"], 64, "--index writes Markdown"),
             (["report", "-", "-"], 64, "standard input can be read only once"),
             (ReportCommandTests.forecast + ["--report", "x.txt"], 64, "FILE.html or FILE.md"),
-            (ReportCommandTests.forecast + ["--report", "/nonexistent/x.md"], 74, "the report can't be written"),
+            (ReportCommandTests.forecast + ["--report", "/nonexistent/x.md"], 74, "; create its folder first"),
         ] as [([String], Int32, String)] {
             let refused = try Tool.run(arguments)
             #expect(refused.status == status, "\(arguments): \(refused.errors)")

@@ -8,6 +8,20 @@ import Testing
 
 @Suite("what-if weighs WAIT and the node timeout")
 struct WhatIfChoiceTests {
+    @Test("A sentence gives two downtimes as a range, and any other harm in words")
+    func changeOfEvent() {
+        func clause(_ after: DiffResult.Figure.Cell) -> String {
+            let before = DiffResult.Figure.Cell(text: "4 s", value: 4000)
+            return DiffResult.Figure(id: "drain", kind: .event, words: "", before: before, after: after, differs: true)
+                .changeClause
+        }
+        #expect(
+            clause(.init(text: "9 s", value: 9000, effect: "stops writes for 9 s")) == "a drain goes from 4 s to 9 s")
+        #expect(
+            clause(.init(text: "until you act", effect: "stops writes until you act"))
+                == "a drain stops writes until you act")
+    }
+
     /// A frozen master takes no writes, but one that is cut off with its clients does.
     @Test(
         "With WAIT no confirmed write is lost, and a row says how long WAIT fails",

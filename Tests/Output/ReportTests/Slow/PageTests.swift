@@ -188,6 +188,7 @@ struct PageTests {
     func index() throws {
         let text = ReportIndex([try Samples.forecast(), try Samples.result(Samples.replay, name: "a/live run.json")])
             .text { $0 != "live-run.md" }
+        #expect(text.contains("Each report answers one question.\n"))
         #expect(text.contains("| [What of small?](result.md) | Write downtime is 7.00 s"))
         #expect(text.contains("| [HTML](result.html), [JSON](result.json) |"))
         #expect(text.contains("(live-run.html) | Compared with 1 recording"))
